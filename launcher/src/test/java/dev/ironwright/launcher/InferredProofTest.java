@@ -235,6 +235,122 @@ class InferredProofTest {
         assertTrue(document.fullReport().toString().contains("may be unreachable"));
     }
 
+    @Tag("integration")
+    @Test
+    void stoppedSearchListsItsLemmasAsNotProved() throws IOException {
+        var control = new Control();
+        var document =
+                new ProofAttempt(Loader.load(save(ALARM, 0)), ProofRequest.DEFAULT)
+                        .runAndReport(
+                                LemmaPolicy.INFER,
+                                control,
+                                progress -> {
+                                    if (progress.startsWith("with 1 lemma")) {
+                                        control.stop();
+                                    }
+                                });
+        assertEquals(List.of(), document.inferredLemmas());
+        // The window shows the summary.
+        for (var report : List.of(document.fullReport(), document.summaryReport())) {
+            assertTrue(report.toString().contains("found but not proved"), report::toString);
+            assertTrue(report.toString().contains("gate.muted`"), report::toString);
+        }
+    }
+
+    @Tag("integration")
+    @Test
+    void searchThatGivesUpListsItsLemmasAsNotProved() throws IOException {
+        // The claim needs "no gate is armed", which rests on a sum that no lemma can express.
+        var source =
+                """
+                import dev.ironwright.protocols.*;
+                public class Alarm implements Protocol<Alarm.Bounds> {
+                    record Bounds(@Default("1") @Range(min = 1) int gates) {}
+                    record Gate(boolean armed, boolean rings, int a, int b, int sum) {}
+                    public Setup setup(Bounds bounds) {
+                        return new Setup().hosts(Gate.class, bounds.gates(), _ -> Outcome.to(new Gate(false, false, 0, 0, 0)));
+                    }
+                    record Add(boolean first) implements HostAction<Gate> {
+                        public Outcome<Gate> step(Gate self, Local at) {
+                            if (self.sum >= 6) return skip("is full");
+                            return to(new Gate(self.armed, self.rings, self.a + (first ? 1 : 0), self.b + (first ? 0 : 1), self.sum + 1));
+                        }
+                    }
+                    record Ring() implements HostAction<Gate> {
+                        public Outcome<Gate> step(Gate self, Local at) {
+                            return to(new Gate(self.a + self.b != self.sum, self.armed, self.a, self.b, self.sum));
+                        }
+                    }
+                    record Quiet(At<Gate> gate) implements Invariant {
+                        public boolean holds() { return !gate.state().rings(); }
+                    }
+                }
+                """;
+        var report = Run.of("prove", save(source, 0)).out().replaceAll("\\s+", " ");
+        assertTrue(report.contains("The lemma search failed: "), report);
+        assertTrue(report.matches(".*not proved, and may be false: For each `gate`: .*"), report);
+    }
+
+    @Tag("integration")
+    @Test
+    void noLemmaIsSuggestedForAClaimThatNeedsOrderedChannels() throws IOException {
+        var source =
+                """
+                import dev.ironwright.protocols.*;
+                public class Alarm implements Protocol<Alarm.Bounds> {
+                    record Bounds(@Default("1") @Range(min = 1) int gates) {}
+                    record Gate(boolean started, boolean armed, boolean rings) {}
+                    record Order(boolean arms) implements Message {}
+                    public Setup setup(Bounds bounds) {
+                        return new Setup().over(Network.ORDERED)
+                                .hosts(Gate.class, bounds.gates(), _ -> Outcome.to(new Gate(false, false, false)));
+                    }
+                    record Start() implements HostAction<Gate> {
+                        public Outcome<Gate> step(Gate self, Local at) {
+                            if (self.started) return skip("has started");
+                            return to(new Gate(true, self.armed, self.rings))
+                                    .send(at.self(), new Order(true)).send(at.self(), new Order(false));
+                        }
+                    }
+                    record Obey() implements Receive<Gate, Order> {
+                        public Outcome<Gate> step(Gate self, Packet<Order> in, Local at) {
+                            boolean arms = in.message().arms();
+                            return to(new Gate(self.started, self.armed || arms, self.rings || !arms));
+                        }
+                    }
+                    record RingsOnlyIfArmed(At<Gate> gate) implements Invariant {
+                        public boolean holds() { return !gate.state().rings() || gate.state().armed(); }
+                    }
+                }
+                """;
+        var report = Run.of("prove", save(source, 0)).out().replaceAll("\\s+", " ");
+        assertTrue(report.contains("No lemma suffices: the prover ignores the order"), report);
+        assertFalse(report.contains("implements Invariant"), report);
+    }
+
+    @Tag("integration")
+    @Test
+    void reportsSayThatALoopInvariantDisablesTheSearch() throws IOException {
+        var source =
+                ALARM.substring(0, ALARM.indexOf("@ProofOnly"))
+                                .replace(
+                                        "return to(new Gate(true, true,",
+                                        "int n = 1; for (int i = 0; i < bounds.level(); i++) { BODY"
+                                                + " n += n; } return to(new Gate(n > 0, true,")
+                        + "}";
+        var rejection = Run.of("prove", save(source.replace("BODY", ""), 0));
+        var advice = (rejection.out() + rejection.err()).replaceAll("\\s+", " ");
+        assertTrue(advice.contains("loop invariant, which disables the lemma search"), advice);
+
+        var report =
+                Run.of("prove", save(source.replace("BODY", "assert n > 0;"), 0))
+                        .out()
+                        .replaceAll("\\s+", " ");
+        assertTrue(report.contains("A loop invariant disables the lemma search"), report);
+        assertFalse(report.contains("write an invariant"), report);
+        assertFalse(report.contains("implements Invariant"), report);
+    }
+
     @Test
     void counterexampleOnAnOrderedNetworkMentionsTheIgnoredOrder() throws IOException {
         var report =

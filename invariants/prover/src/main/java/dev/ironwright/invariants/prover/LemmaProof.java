@@ -17,9 +17,32 @@ public record LemmaProof(ProofReport report, Loaded model, Optional<Search> sear
     /// @param attemptCount the number of sets of lemmas that the prover was given
     /// @param failureReason a clause that says why the lemmas do not suffice
     /// @param obstacle a step that breaks a claim, from a state that no lemma excludes
+    /// @param unprovedStatements the other lemmas of a failed search, which may be false
     public record Search(
             List<InferredLemma> lemmas,
             int attemptCount,
             Optional<String> failureReason,
-            Optional<ProofFindings.Failure> obstacle) {}
+            Optional<ProofFindings.Failure> obstacle,
+            List<String> unprovedStatements,
+            Optional<DeadEnd> deadEnd) {
+        /// Returns the result of a search that has not failed.
+        public static Search succeeded(List<InferredLemma> lemmas, int attemptCount) {
+            return new Search(
+                    lemmas,
+                    attemptCount,
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(),
+                    Optional.empty());
+        }
+    }
+
+    /// A reason why no hint can make a search succeed.
+    public enum DeadEnd {
+        /// A claim is false in an execution that the prover considers, although the model may
+        /// exclude it by the order of packets, a constraint or a budget.
+        FALSE_CLAIM,
+        /// The search does not run in a model with a loop invariant.
+        LOOP_INVARIANT
+    }
 }

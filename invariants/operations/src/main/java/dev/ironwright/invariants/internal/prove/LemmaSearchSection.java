@@ -3,6 +3,7 @@ package dev.ironwright.invariants.internal.prove;
 import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.invariants.internal.induct.LemmaInserter;
 import dev.ironwright.invariants.internal.induct.PacketOrder;
+import dev.ironwright.invariants.prover.LemmaProof.DeadEnd;
 import dev.ironwright.invariants.prover.ProofFindings;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofOutline;
@@ -15,6 +16,8 @@ import java.util.Optional;
 
 /// The parts of a proof's report that concern found and saved lemmas.
 public record LemmaSearchSection(ProofDocument document) {
+    private static final int MAX_UNPROVED_LEMMAS = 20;
+
     /// Adds the found lemmas as code that can be pasted into the model.
     public void addSource(DocumentBuilder out) {
         if (document.inferredLemmas().isEmpty()) {
@@ -48,6 +51,21 @@ public record LemmaSearchSection(ProofDocument document) {
         for (var lemma : document.inferredLemmas()) {
             out.addText(lemma.name());
             out.addDetail(lemma.comment());
+        }
+        out.addGap();
+    }
+
+    /// Lists the lemmas that a failed search found but did not prove.
+    void addUnprovedStatements(DocumentBuilder out) {
+        var statements =
+                document.inference().map(it -> it.search().unprovedStatements()).orElse(List.of());
+        if (statements.isEmpty()) {
+            return;
+        }
+        out.addHeading("Lemmas that were found but not proved, and may be false");
+        statements.stream().limit(MAX_UNPROVED_LEMMAS).forEach(out::addText);
+        if (statements.size() > MAX_UNPROVED_LEMMAS) {
+            out.addDetail("and %d more".formatted(statements.size() - MAX_UNPROVED_LEMMAS));
         }
         out.addGap();
     }
@@ -94,6 +112,29 @@ public record LemmaSearchSection(ProofDocument document) {
     String describe(ProofFindings.Failure obstacle) {
         return "no lemma was found to show that %s. The claims may still be true. "
                 .formatted(obstacle.obligation().description());
+    }
+
+    Optional<DeadEnd> deadEnd() {
+        return document.inference().flatMap(it -> it.search().deadEnd());
+    }
+
+    /// Returns the advice that replaces the request for a lemma.
+    static String adviceAt(DeadEnd deadEnd, boolean isNetworkOrdered) {
+        return switch (deadEnd) {
+            case FALSE_CLAIM ->
+                    isNetworkOrdered
+                            ? "No lemma suffices: the prover ignores the order of packets, and a"
+                                  + " claim is false in an execution that may reorder them. Use"
+                                  + " check for the ordered network, or make the protocol tolerate"
+                                  + " reordering."
+                            : "No lemma suffices: the prover ignores constraints and fault budgets,"
+                                  + " and a claim is false in an execution without them. Use check"
+                                  + " to look for a violation at the bounds of that execution.";
+            case LOOP_INVARIANT ->
+                    "A loop invariant disables the lemma search, so the proof has only the model's"
+                            + " own lemmas. To enable the search, use a stream, or a loop that only"
+                            + " searches or accumulates.";
+        };
     }
 
     String hintAdvice() {

@@ -123,6 +123,7 @@ public record ProofDocument(
 
     private ReportDocument buildWithVerdict(DocumentBuilder out, boolean showsFailures) {
         addWarnings(out);
+        searchSection().addUnprovedStatements(out);
         if (obstacle().isPresent()) {
             searchSection().addFailureReason(out);
             searchSection().addObstacle(showsFailures ? out : new DocumentBuilder(), out);
@@ -342,7 +343,9 @@ public record ProofDocument(
                                     + inductionAdvice(instance));
             case ProofOutcome.Undecided undecided ->
                     Sentence.caution(
-                            "Unknown: ", new UndecidedSection(proofReport, undecided).describe());
+                            "Unknown: ",
+                            new UndecidedSection(proofReport, undecided)
+                                    .describe(searchSection().deadEnd()));
             case ProofOutcome.Unsupported it ->
                     Sentence.caution(
                             "Unsupported: ",
@@ -377,6 +380,10 @@ public record ProofDocument(
     }
 
     private String inductionAdvice(Instance instance) {
+        var deadEnd = searchSection().deadEnd();
+        if (deadEnd.isPresent()) {
+            return LemmaSearchSection.adviceAt(deadEnd.get(), PacketOrder.isIgnoredIn(instance));
+        }
         if (PacketOrder.isIgnoredIn(instance)) {
             return "The order of packets is ignored, so lemmas help only if the claims do not"
                     + " depend on it.";

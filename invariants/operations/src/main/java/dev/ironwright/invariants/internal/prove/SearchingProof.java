@@ -21,8 +21,7 @@ import java.util.function.Consumer;
 /// Runs a proof that may search for lemmas, and compiles them into copies of the model.
 record SearchingProof(Loaded model, Consumer<ProofFindings.Failure> onSearch)
         implements LemmaCompiler {
-    private static final LemmaProof.Search NOT_NEEDED =
-            new LemmaProof.Search(List.of(), 0, Optional.empty(), Optional.empty());
+    private static final LemmaProof.Search NOT_NEEDED = LemmaProof.Search.succeeded(List.of(), 0);
 
     @Override
     public boolean importsType(Class<?> type) {
@@ -42,9 +41,11 @@ record SearchingProof(Loaded model, Consumer<ProofFindings.Failure> onSearch)
             ProofRequest request, Control control, Consumer<String> progress) {
         var proof = Prover.proveWithSearch(model, request, this, control, progress, onSearch);
         var inference = proof.search().map(it -> new ProofInference(it, LemmaPolicy.SEARCH, false));
-        boolean hasObstacle = inference.flatMap(ProofInference::obstacle).isPresent();
+        boolean isExplained =
+                inference.flatMap(ProofInference::obstacle).isPresent()
+                        || proof.search().flatMap(LemmaProof.Search::deadEnd).isPresent();
         return new ProofDocument(
-                hasObstacle ? withoutSuggestions(proof.report()) : proof.report(),
+                isExplained ? withoutSuggestions(proof.report()) : proof.report(),
                 proof.model(),
                 inference);
     }

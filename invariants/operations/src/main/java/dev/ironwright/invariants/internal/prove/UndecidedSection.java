@@ -3,12 +3,15 @@ package dev.ironwright.invariants.internal.prove;
 import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.invariants.internal.induct.PacketOrder;
 import dev.ironwright.invariants.prover.ContractUse;
+import dev.ironwright.invariants.prover.LemmaProof.DeadEnd;
 import dev.ironwright.invariants.prover.ProofFindings;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.protocols.Values;
+
+import java.util.Optional;
 
 /// The part of a report that explains why there is neither a proof nor a counterexample.
 record UndecidedSection(ProofReport proofReport, ProofOutcome.Undecided undecided) {
@@ -48,7 +51,20 @@ record UndecidedSection(ProofReport proofReport, ProofOutcome.Undecided undecide
         return open.size() < 2 ? "" : ", nor " + TextFormat.joinWithAnd(Values.tail(open));
     }
 
-    String describe() {
+    private String advice(Optional<DeadEnd> deadEnd) {
+        var failure = proofReport.findings().failures().getFirst();
+        if (deadEnd.isEmpty()) {
+            return OpenObligationsSection.adviceFor(failure);
+        }
+        // Without a confirmed counterexample, the cause may be a weak loop invariant.
+        boolean keepsAdvice = deadEnd.get() == DeadEnd.LOOP_INVARIANT && !failure.isConfirmed();
+        return (keepsAdvice ? OpenObligationsSection.adviceFor(failure) + " " : "")
+                + LemmaSearchSection.adviceAt(
+                        deadEnd.get(),
+                        undecided.searchedInstances().stream().anyMatch(PacketOrder::isIgnoredIn));
+    }
+
+    String describe(Optional<DeadEnd> deadEnd) {
         return switch (undecided.cause()) {
             case SOLVER ->
                     "the solver could not prove %s%s. %s"
@@ -62,12 +78,7 @@ record UndecidedSection(ProofReport proofReport, ProofOutcome.Undecided undecide
                                             .findings()
                                             .livenessFailure()
                                             .map(ProofFindings.LivenessFailure::advice)
-                                            .orElseGet(() ->
-                                                    OpenObligationsSection.adviceFor(
-                                                            proofReport
-                                                                    .findings()
-                                                                    .failures()
-                                                                    .getFirst())));
+                                            .orElseGet(() -> advice(deadEnd)));
             case TIME_LIMIT ->
                     "the time limit expired, so nothing was proved. "
                             + Advice.INCREASE_TIME_LIMIT.text()

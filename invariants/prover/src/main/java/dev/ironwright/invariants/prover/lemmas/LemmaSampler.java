@@ -126,7 +126,8 @@ final class LemmaSampler {
                         "a claim is false in a random execution that ignores "
                                 + (table.hasClocks() ? "the last tick, " : "")
                                 + "constraints, fault budgets and the order of packets, with "
-                                + size.description());
+                                + size.description(),
+                        /* refutesClaim= */ true);
             }
         }
     }
