@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -63,7 +64,12 @@ record LemmaName(Implication lemma, boolean isBrief) {
             return "No" + String.join("With", Values.map(lemma.variables(), Implication::nounOf));
         }
         var premises = Values.filter(lemma.premises(), it -> !isJoin(it) && !isAdjective(it));
-        var causes = new ArrayList<>(Values.map(lemma.idlePackets(), Implication::nounOf));
+        int named = Condition.all(premises).slots() | conclusion.slots();
+        var packets =
+                Values.filter(
+                        lemma.variables(),
+                        it -> it.isComponent() && it.sort().isPacket() && !occursIn(named, it));
+        var causes = new ArrayList<>(Values.map(packets, Implication::nounOf));
         if (!conclusion.isLocal()) {
             return evidence(causes, premises);
         }
@@ -180,17 +186,26 @@ record LemmaName(Implication lemma, boolean isBrief) {
         IntFunction<String> operands =
                 i -> {
                     var term = predicate.operand(i);
-                    boolean isAlike = i > 0 && leaf(term).equals(leaf(left));
-                    boolean hasSameOwner = i > 0 && term.slots() == left.slots();
-                    return (hasSameOwner && !isAlike ? "" : ownerOf(term, isAlike)) + leaf(term);
+                    var other = i == 0 ? atom.right() : left;
+                    boolean isAlike = !term.equals(other) && leaf(term).equals(leaf(other));
+                    if (!startOf(term).equals(startOf(other))) {
+                        return ownerOf(term, i > 0 && isAlike) + leaf(term);
+                    }
+                    var parent = isAlike && term.is(Operation.FIELD) ? leaf(term.operand(0)) : "";
+                    var words = parent + leaf(term);
+                    return (i == 0 || words.isEmpty() ? ownerOf(term, false) : "") + words;
                 };
         return Operation.fill(
                 predicate.operation().inName, atom.truth(), () -> detailOf(predicate), operands);
     }
 
+    private static Optional<Expression> startOf(Expression term) {
+        return term.subterms().filter(it -> it.is(Operation.VARIABLE)).findFirst();
+    }
+
     /// Names the variable at which a path starts.
     private String ownerOf(Expression term, boolean isNeeded) {
-        var start = term.subterms().filter(it -> it.is(Operation.VARIABLE)).findFirst();
+        var start = startOf(term);
         if (start.isEmpty()) {
             return "";
         }
