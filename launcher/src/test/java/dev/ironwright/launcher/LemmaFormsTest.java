@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /// Tests the search for lemmas that need witnesses, the keys of the bounds, or opaque methods.
 class LemmaFormsTest {
@@ -73,15 +74,19 @@ class LemmaFormsTest {
         assertTrue(lemmas.contains(".isSigned()") && lemmas.contains("Seals.sealOf("), lemmas);
     }
 
-    @Tag("integration")
+    /// The claim holds for every document, but only the opaque code shows that.
+    @Tag("long")
     @Test
     void reportNamesTheOpaqueResultsThatTheSolverAssumes() throws IOException {
-        var file = write("Notary", "Seals.sealOf(document)", "31 * number");
+        var file = write("Notary", "last.get().seal ==", "31 * last.get().document.number() ==");
 
         var run = Run.of("prove", file);
 
         assertNotEquals(0, run.exit());
-        assertTrue(run.out().contains("The solver assumes that Seals.sealOf("), run::out);
+        var assumption =
+                Pattern.compile(
+                        "solver assumes that (Seals.sealOf|Document.number).* returns \\d+");
+        assertTrue(assumption.matcher(run.out()).find(), run::out);
     }
 
     /// Each bug lies beyond every sample and scope, so the search proposes a false lemma.
@@ -92,7 +97,7 @@ class LemmaFormsTest {
             value = {
                 "Parcels; new Refusal(parcel); new Refusal(Math.min(parcel, 1000))",
                 "Firewall; return bounds.isInside(at.self()); return bounds.isInside(at.self()) ||"
-                    + " at.index() == 50",
+                        + " at.index() == 50",
                 "Notary; if (!document.isSigned()); if (number != 1000 && !document.isSigned())"
             })
     void seededBugIsNotProved(String model, String code, String bug) throws IOException {

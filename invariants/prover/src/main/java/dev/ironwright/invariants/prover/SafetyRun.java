@@ -88,8 +88,8 @@ record SafetyRun(
                 Values.filter(
                         premises,
                         it -> translated.selection().requiredClaims().contains(it.type()));
+        suspects.sort(Comparator.comparing(it -> !required.contains(it)));
         while (true) {
-            suspects.sort(Comparator.comparing(it -> !required.contains(it)));
             var attempts =
                     List.of(
                             new Obligations.Attempt(
@@ -107,8 +107,6 @@ record SafetyRun(
             }
             premises.removeIf(isBroken);
             suspects.removeIf(isBroken);
-            // A plan may have named that lemma.
-            suspects.addAll(Values.filter(required, it -> !suspects.contains(it)));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.ironwright.invariants.induction.kind;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ironwright.protocols.Copyable;
+import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Outcome;
@@ -66,6 +67,49 @@ class NumberKindsTest {
                                         self.log.stream().map(entry -> entry).findFirst()));
             }
         }
+    }
+
+    /// Compares the fields of its entries in different ways.
+    public static final class Stamps implements Protocol<Stamps.Bounds> {
+        record Bounds() {}
+
+        record Entry(int stamp, long epoch, int key, long tenant, int value, long size) {
+            boolean precedes(Entry other) {
+                boolean isEarlier = stamp < other.stamp && epoch <= other.epoch;
+                return isEarlier
+                        && key == other.key
+                        && tenant == other.tenant
+                        && value < 9
+                        && size > 2;
+            }
+        }
+
+        record Node(List<Entry> entries) {}
+
+        @Override
+        public Setup setup(Bounds bounds) {
+            return new Setup().hosts(Node.class, 1, _ -> Outcome.to(new Node(List.of())));
+        }
+
+        record Trim() implements HostAction<Node> {
+            @Override
+            public Outcome<Node> step(Node self, Local at) {
+                return to(
+                        new Node(
+                                Values.filter(
+                                        self.entries, it -> it.precedes(self.entries.getLast()))));
+            }
+        }
+    }
+
+    @Test
+    void numbersAreOrderedOnlyIfTwoVariablesAreComparedByOrder() {
+        var kinds = new NumberKinds(Model.of(Stamps.class));
+        var fields = List.of("stamp", "epoch", "key", "tenant", "value", "size");
+
+        var ordered = Values.filter(fields, it -> kinds.ofMember(it).isOrdered());
+
+        assertEquals(List.of("stamp", "epoch"), ordered);
     }
 
     @Test
