@@ -28,7 +28,19 @@ public final class Aggregates {
             Term body,
             String elementKind,
             String shape,
-            boolean isInGoal) {}
+            boolean isInGoal) {
+
+        /// Returns true if the sets may share elements. A stored host's role may be unknown.
+        boolean mayOverlap(Family other) {
+            return elementKind.equals(other.elementKind)
+                    || elementKind.equals(withoutRole(other.elementKind))
+                    || other.elementKind.equals(withoutRole(elementKind));
+        }
+
+        private static String withoutRole(String kind) {
+            return kind.substring(0, kind.indexOf("]]") + 2) + List.of(Terms.FALSE);
+        }
+    }
 
     /// One set of a family.
     ///
@@ -183,7 +195,7 @@ public final class Aggregates {
                 : Optional.empty();
     }
 
-    private Optional<Family> sizeFamilyOf(Term term) {
+    Optional<Family> sizeFamilyOf(Term term) {
         return familyOf(term).filter(family -> family.operator == Operator.SIZE);
     }
 
@@ -207,7 +219,7 @@ public final class Aggregates {
         return memberOf(Term.function(family.name, false, variables));
     }
 
-    private Member memberOf(Term application) {
+    Member memberOf(Term application) {
         var family = familyOf(application).orElseThrow();
         var substitution = new HashMap<Term, Term>();
         for (int i = 0; i < family.parameters.size(); i++) {

@@ -38,6 +38,30 @@ record QuorumAxioms(Member universe, int extraHosts) {
                 first.anyMatch(second::contains));
     }
 
+    /// Like [#intersection], but one host of the two sets may be outside the universe. Majorities
+    /// of two configurations that differ by one member therefore intersect.
+    Term nearIntersection(Member first, Member second) {
+        Function<Function<List<Term>, Term>, Term> anyOutside =
+                condition -> {
+                    Function<List<Term>, Term> isOutside =
+                            it -> Terms.and(Terms.not(universe.contains(it)), condition.apply(it));
+                    return Terms.or(first.anyMatch(isOutside), second.anyMatch(isOutside));
+                };
+        var remainder =
+                Terms.minus(
+                        universe.aggregate(), Terms.plus(first.aggregate(), second.aggregate()));
+        Function<List<Term>, Term> isInNeither =
+                it -> Terms.not(Terms.or(first.contains(it), second.contains(it)));
+        var exceedsByTwo = exceeds(isInNeither, Terms.plus(remainder, Terms.ONE), 0);
+        Function<List<Term>, Term> hasAnother =
+                host -> anyOutside.apply(it -> Terms.not(Terms.equal(host, it)));
+        return Terms.implies(
+                exceeds(isInNeither, remainder, 0),
+                Terms.or(
+                        first.anyMatch(second::contains),
+                        anyOutside.apply(it -> Terms.implies(exceedsByTwo, hasAnother.apply(it)))));
+    }
+
     /// Returns a formula that implies that `counted` plus the number of hosts that satisfy a
     /// condition exceeds a limit. The converse holds if the limit is below `extraHosts`.
     private Term exceeds(Function<List<Term>, Term> condition, Term limit, int counted) {

@@ -44,7 +44,12 @@ class AggregateAxiomsTest {
         var role =
                 new AggregateAxioms.Universe(
                         hostsWhere(HOSTS - 1, _ -> Terms.TRUE), Term.number(HOSTS - 1));
-        var axioms = AggregateAxioms.of(aggregates, sizes, List.of(role), selection);
+        // The first two sets are compared with the third, as quorums are with a configuration.
+        var formulas =
+                Values.map(
+                        sizes.subList(0, 2),
+                        it -> Terms.equal(Terms.times(Term.number(2), it), sizes.getLast()));
+        var axioms = AggregateAxioms.of(aggregates, formulas, List.of(role), selection);
         assertFalse(axioms.isEmpty());
         for (long bits = 0; bits < 1 << (3 * HOSTS); bits++) {
             long members = bits;

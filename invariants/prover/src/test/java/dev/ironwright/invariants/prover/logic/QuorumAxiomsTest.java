@@ -59,6 +59,30 @@ class QuorumAxiomsTest {
         }
     }
 
+    /// Two of the hosts are outside the configuration. With a size that is too large by one, the
+    /// axiom fails exactly where it counts all hosts.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 3})
+    void nearIntersectionIsTrue(int extraHosts) {
+        for (int members = 0; members < MAX_HOSTS; members++) {
+            var axioms = new QuorumAxioms(hostsWhere(members, _ -> Terms.TRUE, 0), extraHosts);
+            var second = hostsWhere(members + 2, isIn("b"), 0);
+            var exact = axioms.nearIntersection(hostsWhere(members + 2, isIn("a"), 0), second);
+            var overcounted =
+                    axioms.nearIntersection(hostsWhere(members + 2, isIn("a"), 1), second);
+            for (int a = 0; a < 4 << members; a++) {
+                for (int b = 0; b < 4 << members; b++) {
+                    int outside = Integer.bitCount((a | b) >> members);
+                    int inNeither = members + outside - Integer.bitCount(a | b);
+                    boolean isTight = (a & b) == 0 && outside <= 1 && inNeither <= extraHosts;
+                    var example = members + " members: " + a + ", " + b;
+                    assertTrue(sets(a, b).satisfies(exact), example);
+                    assertEquals(!isTight, sets(a, b).satisfies(overcounted), example);
+                }
+            }
+        }
+    }
+
     /// The axiom is exact: with a size that is too large by one, it fails just for a set that is
     /// among the first or the last hosts of that number.
     @ParameterizedTest
