@@ -70,7 +70,7 @@ class RandomLemmaSearchTest {
             }
             """;
 
-    private record Appending(String source) implements LemmaCompiler {
+    record Appending(String source) implements LemmaCompiler {
         @Override
         public boolean importsType(Class<?> type) {
             return true;

@@ -6,6 +6,9 @@ import static dev.ironwright.invariants.prover.TestModels.openObligationOf;
 import static dev.ironwright.invariants.prover.TestModels.prove;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.explorer.Control;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -102,6 +105,106 @@ class StoredQuorumProofsTest {
             }
             """;
 
+    /// An election among members that are chosen once, in the shared variables. It has no lemmas.
+    private static final String CLUB =
+            """
+            import dev.ironwright.protocols.*;
+            import java.util.*;
+            public class Club implements Protocol<Club.Bounds> {
+                record Bounds(@Default("3") @Range(min = 1) int nodes, @Default("2") int terms) {}
+                record Roster(Set<HostId> members) {}
+                record Node(int term, Set<HostId> votes, boolean leads) {}
+                record Ask(int term) implements Message {}
+                record Vote(int term) implements Message {}
+                public Setup setup(Bounds bounds) {
+                    return new Setup().mayStop().shared(new Roster(Set.of()))
+                            .hosts(Node.class, bounds.nodes, at -> Outcome.to(new Node(0, Set.of(), false)));
+                }
+                record Found(@In("node") Set<HostId> members) implements HostSharedAction<Node, Roster> {
+                    public Outcome<Node> step(Node self, Roster roster, Local at) {
+                        return roster.members.isEmpty() ? to(self).write(new Roster(members)) : skip("has members");
+                    }
+                }
+                record Stand(Bounds bounds) implements HostAction<Node> {
+                    public Outcome<Node> step(Node self, Local at) {
+                        if (self.term >= bounds.terms) return skip("has finished");
+                        return to(self).broadcast(at.role(), new Ask(self.term + 1));
+                    }
+                }
+                record Grant() implements Receive<Node, Ask> {
+                    public Outcome<Node> step(Node self, Packet<Ask> in, Local at) {
+                        if (in.message().term <= self.term) return skip("has voted");
+                        return to(new Node(in.message().term, Set.of(), false)).send(in.source(), new Vote(in.message().term));
+                    }
+                }
+                record Count(Roster roster) implements Receive<Node, Vote> {
+                    public Outcome<Node> step(Node self, Packet<Vote> in, Local at) {
+                        if (in.message().term != self.term || !roster.members.contains(in.source())) return skip("is not awaited");
+                        var votes = Values.plus(self.votes, in.source());
+                        return to(new Node(self.term, votes, 2 * votes.size() > roster.members.size()));
+                    }
+                }
+                record OneLeader(At<Node> a, At<Node> b) implements Invariant {
+                    public boolean holds() {
+                        return a.id().equals(b.id()) || !a.state().leads || !b.state().leads || a.state().term != b.state().term;
+                    }
+                }
+            }
+            """;
+
+    /// The same election, where each node learns the members from a packet.
+    private static final String COPIES =
+            """
+            import dev.ironwright.protocols.*;
+            import java.util.*;
+            public class Copies implements Protocol<Copies.Bounds> {
+                record Bounds(@Default("3") @Range(min = 1) int nodes, @Default("2") int terms) {}
+                record Admin(Set<HostId> members) {}
+                record Join(Set<HostId> members) implements Message {}
+                record Node(Set<HostId> members, int term, Set<HostId> votes, boolean leads) {}
+                record Ask(int term) implements Message {}
+                record Vote(int term) implements Message {}
+                public Setup setup(Bounds bounds) {
+                    return new Setup().mayStop().hosts(Admin.class, 1, _ -> Outcome.to(new Admin(Set.of())))
+                            .hosts(Node.class, bounds.nodes, at -> Outcome.to(new Node(Set.of(), 0, Set.of(), false)));
+                }
+                record Found(@In("node") Set<HostId> members) implements HostAction<Admin> {
+                    public Outcome<Admin> step(Admin self, Local at) {
+                        return self.members.isEmpty() && !members.isEmpty() ? to(new Admin(members)).broadcast(at.hosts(Node.class), new Join(members)) : skip("has members");
+                    }
+                }
+                record OnJoin() implements Receive<Node, Join> {
+                    public Outcome<Node> step(Node self, Packet<Join> in, Local at) {
+                        return self.members.isEmpty() ? to(new Node(in.message().members, self.term, Set.of(), false)) : skip("has joined");
+                    }
+                }
+                record Stand(Bounds bounds) implements HostAction<Node> {
+                    public Outcome<Node> step(Node self, Local at) {
+                        if (self.term >= bounds.terms) return skip("has finished");
+                        return to(self).broadcast(at.role(), new Ask(self.term + 1));
+                    }
+                }
+                record Grant() implements Receive<Node, Ask> {
+                    public Outcome<Node> step(Node self, Packet<Ask> in, Local at) {
+                        if (in.message().term <= self.term) return skip("has voted");
+                        return to(new Node(self.members, in.message().term, Set.of(), false)).send(in.source(), new Vote(in.message().term));
+                    }
+                }
+                record Count() implements Receive<Node, Vote> {
+                    public Outcome<Node> step(Node self, Packet<Vote> in, Local at) {
+                        if (in.message().term != self.term || !self.members.contains(in.source())) return skip("is not awaited");
+                        var votes = Values.plus(self.votes, in.source());
+                        return to(new Node(self.members, self.term, votes, 2 * votes.size() > self.members.size()));
+                    }
+                }
+                record OneLeader(At<Node> a, At<Node> b) implements Invariant {
+                    public boolean holds() {
+                        return a.id().equals(b.id()) || !a.state().leads || !b.state().leads || a.state().term != b.state().term;
+                    }
+                }
+            }
+            """;
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -144,5 +247,29 @@ class StoredQuorumProofsTest {
                         "isQuorum(acks.size(), self.members)",
                         "isQuorum(acks.size() + 1, self.members)");
         assertEquals("Count preserves ReadsAreFresh", openObligationOf(source));
+    }
+
+    @Test
+    void searchFindsAQuorumOfSharedMembers() {
+        assertProvedBySearch(CLUB);
+    }
+
+    @Test
+    void searchFindsAQuorumOfCopiedMembers() {
+        assertProvedBySearch(COPIES);
+    }
+
+    private static void assertProvedBySearch(String source) {
+        var proof =
+                Prover.proveWithSearch(
+                        TestModels.load(source),
+                        ProofRequest.DEFAULT,
+                        new RandomLemmaSearchTest.Appending(source),
+                        new Control(),
+                        _ -> {});
+        assertProved(proof.report());
+        assertTrue(
+                proof.search().orElseThrow().lemmas().stream()
+                        .anyMatch(it -> it.javaSource().contains("members().size()")));
     }
 }

@@ -114,11 +114,7 @@ final class Comparisons {
         } else if (type == Optional.class) {
             addBoth(Atom.of(Operation.IS_PRESENT, term), 0, 2);
         } else if (type.isEnum()) {
-            int cost =
-                    vocabulary.isParameterType(type)
-                                    && !hints.thresholds().values().stream().allMatch(List::isEmpty)
-                            ? 14
-                            : 0;
+            int cost = vocabulary.isParameterType(type) && hints.hasQuorums() ? 14 : 0;
             List.of(type.getEnumConstants())
                     .forEach(it ->
                             addBoth(Atom.equal(term, vocabulary.constant(it)), cost + 1, cost));
@@ -198,6 +194,10 @@ final class Comparisons {
     private void addRelations(Expression a, Expression b) {
         if (!a.isList() && Vocabulary.isKeyOf(a, b) && !Vocabulary.rangesOver(b, a)) {
             addBoth(Atom.of(Operation.CONTAINS, a, b), 0, 0);
+        }
+        if (hints.isConfiguration(a) && !hints.isConfiguration(b) && a.isComparableWith(b)) {
+            var count = vocabulary.constant(2).apply(Operation.TIMES, Vocabulary.sizeOf(b));
+            addBoth(Atom.less(Vocabulary.sizeOf(a), count), 6, 2);
         }
         if (a.isHost() && a.observations().roles().size() == 1 && b.isNumber()) {
             var index = vocabulary.indexOf(a);

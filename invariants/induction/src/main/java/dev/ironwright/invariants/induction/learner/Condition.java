@@ -105,7 +105,8 @@ public sealed interface Condition {
         @Override
         public boolean holds(Datum[] tuple, State state) {
             var hosts = member.rangeIn(tuple, state);
-            long missing = threshold.isPresent() ? threshold.get().sizeIn(state) : hosts.length;
+            long missing =
+                    threshold.isPresent() ? threshold.get().sizeIn(tuple, state) : hosts.length;
             for (int i = hosts.length; missing > 0 && missing <= i; i--) {
                 tuple[member.slot()] = hosts[i - 1];
                 missing -= body.holds(tuple, state) ? 1 : 0;

@@ -33,6 +33,7 @@ final class Evidence {
 
     private final Vocabulary vocabulary;
     private final ModelHints hints;
+    private final StoredQuorums storedQuorums;
     private final List<Variable> members;
     private final Map<List<Variable>, Subject> subjects = new HashMap<>();
     private final Map<Subject, List<Vote>> votes = new HashMap<>();
@@ -41,6 +42,7 @@ final class Evidence {
     Evidence(Vocabulary vocabulary, ModelHints hints) {
         this.vocabulary = vocabulary;
         this.hints = hints;
+        storedQuorums = new StoredQuorums(vocabulary, hints);
         members =
                 vocabulary.sorts().stream()
                         .filter(it -> it.isHost() && !it.isSingle())
@@ -91,7 +93,7 @@ final class Evidence {
                     Values.filter(
                             votesFor(subject),
                             it -> !it.pattern.isBehind() && !it.message.equals(subject.sort()))) {
-                conclusions.addAll(quorums(vote.member, vote.condition, cost + vote.cost));
+                conclusions.addAll(quorums(subject, vote.member, vote.condition, cost + vote.cost));
             }
             members.forEach(it -> conclusions.addAll(progress(subject, it)));
         }
@@ -165,6 +167,7 @@ final class Evidence {
                             it -> it.pattern.freeCount() == 0 && it.pattern.order().isEmpty())) {
                 for (var quorum :
                         quorums(
+                                subjectOf(witness),
                                 vote.member,
                                 vote.condition,
                                 CERTIFICATE_COST
@@ -185,7 +188,7 @@ final class Evidence {
         return literals;
     }
 
-    private List<Literal> quorums(Variable member, Condition body, int cost) {
+    private List<Literal> quorums(Subject subject, Variable member, Condition body, int cost) {
         var quorums = new ArrayList<Literal>();
         for (var threshold : hints.thresholdsOf(member.sort())) {
             quorums.add(
@@ -193,9 +196,16 @@ final class Evidence {
                             new Quorum(member, Optional.of(threshold), body),
                             cost + quorums.size()));
         }
+        for (var quorum : storedQuorums.of(subject.variables(), member, body)) {
+            quorums.add(new Literal(quorum, cost + quorums.size()));
+        }
         return quorums.isEmpty()
                 ? List.of(new Literal(new Quorum(member, Optional.empty(), body), cost))
                 : quorums;
+    }
+
+    private boolean hasQuorums(Variable member) {
+        return !hints.thresholdsOf(member.sort()).isEmpty() || storedQuorums.existFor(member);
     }
 
     private List<Vote> votesFor(Subject subject) {
@@ -246,7 +256,7 @@ final class Evidence {
     }
 
     private List<Literal> progress(Subject subject, Variable member) {
-        if (hints.thresholdsOf(member.sort()).isEmpty()) {
+        if (!hasQuorums(member)) {
             return List.of();
         }
         var terms = vocabulary.termsOf(Values.append(subject.variables(), member));
@@ -263,7 +273,7 @@ final class Evidence {
                                         ? 0
                                         : hasBallots() ? 2 * RARE : 3)
                                 + (atom.slots() == 1 << Variable.MEMBER ? RARE : 0);
-                literals.addAll(quorums(member, atom, cost));
+                literals.addAll(quorums(subject, member, atom, cost));
                 // A member has reached a number, and has never reported a lower one.
                 for (var vote :
                         Values.filter(
@@ -274,6 +284,7 @@ final class Evidence {
                             && subject.isLasting(member, both)) {
                         literals.addAll(
                                 quorums(
+                                        subject,
                                         member,
                                         both,
                                         cost + vote.cost + (hasBallots() ? RARE : 0)));
@@ -299,7 +310,7 @@ final class Evidence {
                         if (vote.pattern.freeCount() <= 1
                                 && !vote.pattern.isBehind()
                                 && !vote.message.equals(subject.sort())
-                                && !hints.thresholdsOf(vote.member.sort()).isEmpty()) {
+                                && hasQuorums(vote.member)) {
                             literals.addAll(possibilitiesOf(subject, vote));
                         }
                     }
@@ -328,7 +339,7 @@ final class Evidence {
                                         + (hints.countedMessages().contains(subject.sort())
                                                 ? RARE
                                                 : 0);
-                        literals.addAll(quorums(vote.member, mayVote, cost));
+                        literals.addAll(quorums(subject, vote.member, mayVote, cost));
                     }
                 }
             }

@@ -78,6 +78,7 @@ record ModelTraits(FactTable domain, List<StateSample> samples, LearnerStates st
 
         return new ModelHints(
                 Maps.toMap(roles, it -> thresholdsOf(it, vocabulary)),
+                Set.of(),
                 orderedRoles,
                 ringRoles(),
                 Map.of(),

@@ -12,6 +12,7 @@ import dev.ironwright.invariants.induction.learner.Vocabulary;
 import dev.ironwright.invariants.prover.logic.Aggregates;
 import dev.ironwright.invariants.prover.logic.ModuloAxioms;
 import dev.ironwright.invariants.prover.logic.Operator;
+import dev.ironwright.invariants.prover.logic.SizeComparisons;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.system.GuessedInvariant;
@@ -62,6 +63,7 @@ final class CodeAnalysis {
     private final Set<Term> symmetricSizes = new HashSet<>();
     private final Set<Term> moduli = new HashSet<>();
     private final Set<Term> tickOffsets = new LinkedHashSet<>();
+    private final Set<String> configurationFields = new HashSet<>();
     private final Set<String> orderedFields = new HashSet<>();
     private final SetMultimap<Class<?>, Threshold> thresholds = LinkedHashMultimap.create();
 
@@ -72,6 +74,13 @@ final class CodeAnalysis {
         this.scope = scope;
         roles.forEach(it -> symmetricSizes.add(it.size()));
         formulas.forEach(it -> it.forEachSubterm(this::visit));
+        for (var size : SizeComparisons.configurationsIn(formulas)) {
+            size.forEachSubterm(it -> {
+                if (it.is(Operator.EXISTS) && it.argument(1).is(Operator.FUNCTION)) {
+                    configurationFields.add(fieldOf(it.argument(1)));
+                }
+            });
+        }
     }
 
     /// Returns the sizes of the roles whose hosts the code seems to compare only for equality.
@@ -244,6 +253,7 @@ final class CodeAnalysis {
         var hints =
                 new ModelHints(
                         new HashMap<>(),
+                        configurationFields,
                         new HashSet<>(),
                         new HashSet<>(),
                         new HashMap<>(),

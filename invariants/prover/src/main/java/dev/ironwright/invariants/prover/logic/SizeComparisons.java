@@ -27,10 +27,10 @@ public final class SizeComparisons {
         formulas.forEach(it -> visit(it, true, false));
     }
 
-    /// Returns true if a formula takes a fraction of the size of a set.
-    public static boolean haveConfiguration(List<Term> formulas) {
+    /// Returns the sizes of which the formulas take a fraction.
+    public static Set<Term> configurationsIn(List<Term> formulas) {
         var counting = formulas.stream().filter(Aggregates::occurIn).toList();
-        return !new SizeComparisons(counting, it -> it.is(Operator.SIZE)).configurations.isEmpty();
+        return new SizeComparisons(counting, it -> it.is(Operator.SIZE)).configurations;
     }
 
     Set<Term> configurations() {
