@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StoredQuorumProofsTest {
     private static final String MAJORITY = "2 * count > members.size()";
 
-    /// A primary replicates versions, and adds or removes one member at a time. A reader may still
-    /// use the previous members, and must find the committed version in every quorum.
+    /// A primary replicates versions, and adds or removes one member at a time. A reader may
+    /// still use the previous members, and must find the committed version in every quorum.
     private static final String REGISTER =
             """
             import dev.ironwright.protocols.*;
@@ -105,7 +105,8 @@ class StoredQuorumProofsTest {
             }
             """;
 
-    /// An election among members that are chosen once, in the shared variables. It has no lemmas.
+    /// An election among members that are chosen once, in the shared variables. It has no
+    /// lemmas.
     private static final String CLUB =
             """
             import dev.ironwright.protocols.*;

@@ -12,14 +12,15 @@ import java.util.Optional;
 /// The conditions that a majority of a stored set of hosts has some property.
 record StoredQuorums(Vocabulary vocabulary, ModelHints hints) {
 
-    /// Returns true if some component stores a set whose majorities are quorums of these hosts.
+    /// Returns true if some component stores a set whose majorities are quorums of these
+    /// hosts.
     boolean existFor(Variable member) {
         return vocabulary.sorts().stream()
                 .anyMatch(it -> !setsOf(new Variable(Variable.OWNER, it), member).isEmpty());
     }
 
-    /// Returns a condition for each set that a subject stores. If it has none, the set is that of
-    /// the shared variables, of a single host, or of the sender of the subject.
+    /// Returns a condition for each set that a subject stores. If it has none, the set is
+    /// that of the shared variables, of a single host, or of the sender of the subject.
     List<Condition> of(List<Variable> subject, Variable member, Condition body) {
         var quorums = new ArrayList<Condition>();
         subject.forEach(it -> quorums.addAll(majoritiesOf(it, member, body)));

@@ -14,7 +14,8 @@ public record Variable(int slot, Sort sort, Optional<Expression> collection) {
     /// The first of two slots for a packet, a host or an element that is claimed to exist.
     static final int WITNESS = 4;
 
-    /// The slot of a component that stores the members of a quorum. No witness with a quorum has it.
+    /// The slot of a component that stores the members of a quorum. No witness with a quorum
+    /// has it.
     static final int OWNER = WITNESS + 1;
 
     /// The slot of a quorum's member.

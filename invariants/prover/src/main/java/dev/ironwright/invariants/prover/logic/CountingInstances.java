@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Replaces the quantifiers that contain sizes by instances for the hosts and packets of a goal.
+/// Replaces the quantifiers that contain sizes by instances for the hosts and packets of a
+/// goal.
 ///
-/// A query then counts a fixed number of sets. Otherwise each host that an axiom names yields new
-/// sets, and each of those new axioms. The result is satisfiable if the original formulas are.
+/// A query then counts a fixed number of sets. Otherwise each host that an axiom names yields
+/// new sets, and each of those new axioms. The result is satisfiable if the original formulas
+/// are.
 public final class CountingInstances {
     private final Set<Term> guards = new LinkedHashSet<>();
     private int witnessCount;

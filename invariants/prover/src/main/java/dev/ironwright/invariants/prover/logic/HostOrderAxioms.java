@@ -9,13 +9,15 @@ import java.util.function.UnaryOperator;
 
 /// Relates the size of a set of hosts to their indices, which run from 0 without gaps.
 ///
-/// Byzantine models make the first or the last f hosts faulty. The size of `plus(votes, voter)`
-/// is translated to that of `votes` plus one, so f + 1 votes are a set of f and a host outside it.
+/// Byzantine models make the first or the last f hosts faulty. The size of `plus(votes,
+/// voter)` is translated to that of `votes` plus one, so f + 1 votes are a set of f and a
+/// host outside it.
 ///
 /// @param universe the hosts of a role
 record HostOrderAxioms(Member universe) {
 
-    /// Returns true if a formula compares the index of a host by order, except to test its range.
+    /// Returns true if a formula compares the index of a host by order, except to test its
+    /// range.
     boolean canHelp(List<Term> formulas) {
         var all = Terms.and(formulas);
         var indices = new HashSet<Term>();
@@ -39,7 +41,8 @@ record HostOrderAxioms(Member universe) {
                                 : !it.isNumber() && summands.contains(it));
     }
 
-    /// A set of k hosts that lacks one of the first k has a later one. Likewise for the last k.
+    /// A set of k hosts that lacks one of the first k has a later one. Likewise for the last
+    /// k.
     Term displacement(Member set) {
         var lastIndex = Terms.minus(universe.aggregate(), Terms.ONE);
         return Terms.implies(

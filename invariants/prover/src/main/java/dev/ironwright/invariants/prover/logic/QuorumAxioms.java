@@ -38,8 +38,8 @@ record QuorumAxioms(Member universe, int extraHosts) {
                 first.anyMatch(second::contains));
     }
 
-    /// Like [#intersection], but one host of the two sets may be outside the universe. Majorities
-    /// of two configurations that differ by one member therefore intersect.
+    /// Like [#intersection], but one host of the two sets may be outside the universe.
+    /// Majorities of two configurations that differ by one member therefore intersect.
     Term nearIntersection(Member first, Member second) {
         Function<Function<List<Term>, Term>, Term> anyOutside =
                 condition -> {

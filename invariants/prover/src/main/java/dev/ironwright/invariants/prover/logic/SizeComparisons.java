@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 
 /// Classifies sets by the comparisons in which formulas use their sizes.
 ///
-/// If `2 * votes.size() > members.size()` may be asserted, `members` is a configuration and `votes`
-/// is large. If it may be denied, `votes` is small. This only selects the sets for which axioms
-/// are stated, so an error can lose a proof but cannot cause one.
+/// If `2 * votes.size() > members.size()` may be asserted, `members` is a configuration and
+/// `votes` is large. If it may be denied, `votes` is small. This only selects the sets for
+/// which axioms are stated, so an error can lose a proof but cannot cause one.
 public final class SizeComparisons {
     private final Predicate<Term> isSize;
     private final Set<Term> configurations = new LinkedHashSet<>();
@@ -97,8 +97,8 @@ public final class SizeComparisons {
         });
     }
 
-    /// Returns the coefficient of each size in a number, or in the difference between the sides of
-    /// a comparison. A conditional has those of both cases.
+    /// Returns the coefficient of each size in a number, or in the difference between the
+    /// sides of a comparison. A conditional has those of both cases.
     private Map<Term, Double> weightsIn(Term term) {
         var weights = new LinkedHashMap<Term, Double>();
         if (isSize.test(term)) {

@@ -12,8 +12,8 @@ import java.util.function.BiConsumer;
 
 /// Compares the quorums of configurations, which are sets that may depend on the state.
 ///
-/// A contradiction needs a large set within a small one, or two large sets that are disjoint, so
-/// other pairs of sets get no axiom.
+/// A contradiction needs a large set within a small one, or two large sets that are disjoint,
+/// so other pairs of sets get no axiom.
 final class StoredQuorumAxioms {
     private final Aggregates aggregates;
     private final SizeComparisons sizes;
@@ -35,7 +35,8 @@ final class StoredQuorumAxioms {
 
     /// States facts about the particular sets that the formulas count.
     ///
-    /// @param crossesConfigurations whether to include a quorum in one of another configuration
+    /// @param crossesConfigurations whether to include a quorum in one of another
+    ///     configuration
     void addForInstances(boolean crossesConfigurations) {
         var large = Values.filter(List.copyOf(sizes.large()), Term::isClosed);
         var configurations = new LinkedHashSet<Term>();

@@ -59,8 +59,8 @@ class QuorumAxiomsTest {
         }
     }
 
-    /// Two of the hosts are outside the configuration. With a size that is too large by one, the
-    /// axiom fails exactly where it counts all hosts.
+    /// Two of the hosts are outside the configuration. With a size that is too large by one,
+    /// the axiom fails exactly where it counts all hosts.
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 3})
     void nearIntersectionIsTrue(int extraHosts) {
@@ -83,8 +83,8 @@ class QuorumAxiomsTest {
         }
     }
 
-    /// The axiom is exact: with a size that is too large by one, it fails just for a set that is
-    /// among the first or the last hosts of that number.
+    /// The axiom is exact: with a size that is too large by one, it fails just for a set that
+    /// is among the first or the last hosts of that number.
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, MAX_HOSTS})
     void displacementIsTrue(int hosts) {
