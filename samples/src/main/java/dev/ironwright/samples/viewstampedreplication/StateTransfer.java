@@ -58,7 +58,7 @@ interface StateTransfer {
             var state = in.message();
             if (!self.isNormal()) return skip("is not in normal status");
             if (state.view() < self.view()) return skip("is in a later view");
-            int keptLogLength = state.view() == self.view() ? self.opNumber() : self.commit();
+            int keptLogLength = state.view() == self.view() ? self.opNumber() : self.executed();
             if (state.after() != keptLogLength) {
                 return skip("the received entries would leave a gap or an overlap in its log");
             }

@@ -1,13 +1,12 @@
 package dev.ironwright.samples.viewstampedreplication;
 
-import static dev.ironwright.protocols.Values.*;
-
 import dev.ironwright.protocols.*;
 import dev.ironwright.samples.viewstampedreplication.ReplicationMessage.*;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// View changes (section 4.2 of "Viewstamped Replication Revisited"): the next primary takes
 /// over with the most recent log.
@@ -62,25 +61,46 @@ interface ViewChanges {
             }
             var doViewChanges =
                     in.stream().filter(it -> it.message().view() == self.view()).toList();
-            var quorums = quorums(doViewChanges, bounds.f() + 1);
-            if (quorums.isEmpty()) return skip("too few DoViewChange messages");
-            return oneOf(
-                    quorums.stream()
-                            .map(quorum -> startView(self, quorum))
+            var nextStates =
+                    doViewChanges.stream()
+                            .flatMap(it -> startViews(self, it, doViewChanges))
                             .distinct()
-                            .map(next -> announceView(self, next, at))
-                            .toList());
+                            .toList();
+            if (nextStates.isEmpty()) return skip("too few DoViewChange messages");
+            return oneOf(nextStates.stream().map(next -> announceView(self, next, at)).toList());
         }
 
-        private static Replica startView(Replica self, List<DoViewChange> quorum) {
-            var latestLogMessage =
-                    quorum.stream()
-                            .max(
-                                    Comparator.comparingInt(DoViewChange::lastNormal)
-                                            .thenComparingInt(it -> it.log().size()))
-                            .orElseThrow();
-            int commit = quorum.stream().mapToInt(DoViewChange::commit).max().orElseThrow();
-            return self.enterView(self.view(), latestLogMessage.log(), commit);
+        /// Two members of a quorum determine its result, because they can supply the most
+        /// recent log and the highest commit number. Returns the results for the pairs that
+        /// include `one`.
+        private Stream<Replica> startViews(
+                Replica self, Packet<DoViewChange> one, List<Packet<DoViewChange>> all) {
+            return all.stream()
+                    .filter(other -> !other.source().equals(one.source()))
+                    .flatMap(
+                            other -> startView(self, one.message(), other.message(), all).stream());
+        }
+
+        /// Returns the new state, if f+1 replicas have no more recent log and no higher
+        /// commit number than these two.
+        private Optional<Replica> startView(
+                Replica self,
+                DoViewChange one,
+                DoViewChange other,
+                List<Packet<DoViewChange>> all) {
+            var recency =
+                    Comparator.comparingInt(DoViewChange::lastNormal)
+                            .thenComparingInt(it -> it.log().size());
+            var latest = recency.compare(one, other) >= 0 ? one : other;
+            int commit = Math.max(one.commit(), other.commit());
+            var quorum =
+                    all.stream()
+                            .filter(it -> recency.compare(it.message(), latest) <= 0)
+                            .filter(it -> it.message().commit() <= commit)
+                            .map(Packet::source)
+                            .distinct();
+            if (quorum.count() <= bounds.f()) return Optional.empty();
+            return Optional.of(self.enterView(self.view(), latest.log(), commit));
         }
 
         private static Outcome.Move<Replica> announceView(Replica self, Replica next, Local at) {
@@ -91,24 +111,6 @@ interface ViewChanges {
                 move = move.send(operation.client(), new Reply(next.view(), operation, opNumber));
             }
             return move;
-        }
-
-        /// Returns all selections of `size` messages from distinct replicas.
-        private static List<List<DoViewChange>> quorums(
-                List<Packet<DoViewChange>> doViewChanges, int size) {
-            if (size == 0) return List.of(List.of());
-            var combinations = new ArrayList<List<DoViewChange>>();
-            for (int i = 0; i < doViewChanges.size(); i++) {
-                var first = doViewChanges.get(i);
-                var remainingPackets =
-                        filter(
-                                doViewChanges.subList(i + 1, doViewChanges.size()),
-                                it -> !it.source().equals(first.source()));
-                for (var rest : quorums(remainingPackets, size - 1)) {
-                    combinations.add(append(rest, first.message()));
-                }
-            }
-            return combinations;
         }
     }
 
