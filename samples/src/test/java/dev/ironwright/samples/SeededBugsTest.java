@@ -95,6 +95,7 @@ abstract class SeededBugsTest {
             raft:skips-the-check
             raft:truncates-always
             viewstamped-replication:answers-too-early
+            viewstamped-replication:durable-view
             viewstamped-replication:longest-log
             viewstamped-replication:service
             viewstamped-replication:state-transfer

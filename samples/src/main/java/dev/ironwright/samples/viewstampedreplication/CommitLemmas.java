@@ -26,6 +26,7 @@ import dev.ironwright.samples.viewstampedreplication.ViewLemmas.*;
 ///    applies to it.
 ///
 /// A lemma may use later ones, because it assumes them only in the state before a step.
+/// [RecoveryLemmas] extends the proof to crashes, for a corrected recovery.
 @ProofOnly
 @Theorem(
         value = {

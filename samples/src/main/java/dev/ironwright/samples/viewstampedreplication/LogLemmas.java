@@ -182,11 +182,24 @@ interface LogLemmas {
         }
     }
 
+    /// In particular, the next operation that a replica executes is an entry of its view.
+    @Proof(followsFrom = {StatusMatchesViews.class, ReplicaHasEntries.class, CommitWithinLog.class})
+    record NextToExecuteIsEntry(
+            At<Replica> replica, Packets<StartView> starts, Packets<Prepare> prepares)
+            implements Invariant {
+        @Override
+        public boolean holds() {
+            var state = replica.state();
+            int index = state.commit();
+            return !state.isNormal()
+                    || index == state.opNumber()
+                    || isEntry(state.view(), index, state.log().get(index), starts, prepares);
+        }
+    }
+
     /// A reply reports an entry of the log of its view.
     @Proof
-    @Proof(
-            during = NormalOperation.CommitNext.class,
-            uses = {StatusMatchesViews.class, ReplicaHasEntries.class, CommitWithinLog.class})
+    @Proof(during = NormalOperation.CommitNext.class, uses = NextToExecuteIsEntry.class)
     record ReplyHasEntry(Packet<Reply> sent, Packets<StartView> starts, Packets<Prepare> prepares)
             implements Invariant {
         @Override

@@ -30,16 +30,25 @@ class ViewstampedProofTest {
         return Prover.prove(Loader.load(model), request, new Control(), _ -> {});
     }
 
-    @Test
-    void committedOperationsSurviveAtAllSizesWithoutCrashes() {
-        var report = prove(SAMPLE, ProofRequest.DEFAULT);
+    private static void assertProved(String model, Map<String, String> fixedBounds) {
+        var report = prove(model, ProofRequest.DEFAULT);
         assertEquals(new ProofOutcome.Proved(), report.outcome());
         assertTrue(
                 report.provedClaims()
                         .containsAll(List.of("CommittedSurvives", "CommittedPrefixAgrees")),
                 report::toString);
-        assertEquals(Map.of("crashes", "0"), report.findings().fixedBounds());
+        assertEquals(fixedBounds, report.findings().fixedBounds());
         assertTrue(report.parameters().stream().noneMatch(it -> it.contains("<=")));
+    }
+
+    @Test
+    void committedOperationsSurviveAtAllSizesWithoutCrashes() {
+        assertProved(SAMPLE, Map.of("crashes", "0"));
+    }
+
+    @Test
+    void committedOperationsSurviveAnyCrashesIfViewNumbersAreDurable() {
+        assertProved(SAMPLE + ":durable-view", Map.of());
     }
 
     /// The solver must reject the bug by itself, so the search for a counterexample is off.
