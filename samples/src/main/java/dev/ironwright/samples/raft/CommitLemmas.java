@@ -4,6 +4,7 @@ import static dev.ironwright.samples.raft.CompletenessLemmas.followsCommittable;
 import static dev.ironwright.samples.raft.CompletenessLemmas.followsCreatedEntry;
 import static dev.ironwright.samples.raft.CompletenessLemmas.hasAcked;
 import static dev.ironwright.samples.raft.CompletenessLemmas.repeatsEntry;
+import static dev.ironwright.samples.raft.LeaderLogLemmas.agreesAt;
 import static dev.ironwright.samples.raft.LeaderLogLemmas.agreesUpTo;
 import static dev.ironwright.samples.raft.LeaderLogLemmas.wasSent;
 
@@ -20,6 +21,7 @@ import dev.ironwright.samples.raft.CompletenessLemmas.LeaderHasCommittable;
 import dev.ironwright.samples.raft.CompletenessLemmas.NoCreatedEntryBeforeElection;
 import dev.ironwright.samples.raft.Elections.BecomeLeader;
 import dev.ironwright.samples.raft.LeaderLogLemmas.CheckImpliesAgreement;
+import dev.ironwright.samples.raft.LeaderLogLemmas.CopyAgreesWithSender;
 import dev.ironwright.samples.raft.LeaderLogLemmas.LeaderSentItsEntries;
 import dev.ironwright.samples.raft.LeaderLogLemmas.NoAppendToSelf;
 import dev.ironwright.samples.raft.LeaderLogLemmas.OneEntryPerPosition;
@@ -266,11 +268,9 @@ interface CommitLemmas {
             var log = servers.state(sent.destination()).log();
             var append = sent.message();
             return !log.hasEntryAt(append.previous(), append.previousTerm())
-                    || agreesUpTo(
-                            log,
-                            append.term(),
-                            Math.min(append.commitIndex(), append.previous()),
-                            all);
+                    || IntStream.range(0, append.commitIndex())
+                            .filter(i -> i < append.previous())
+                            .allMatch(i -> agreesAt(log, append.term(), i, all));
         }
     }
 
@@ -278,7 +278,12 @@ interface CommitLemmas {
     @Proof(during = AdvanceCommitIndex.class, uses = LeaderSentItsEntries.class)
     @Proof(
             during = CopyEntry.class,
-            uses = {CommittedIsNotOverwritten.class, LearnedCommitAgrees.class})
+            uses = {
+                CommittedIsNotOverwritten.class,
+                LearnedCommitAgrees.class,
+                CheckImpliesAgreement.class,
+                CopyAgreesWithSender.class
+            })
     record CommittedWasDeclared(At<Server> server, Packets<AppendEntries> all, Bounds bounds)
             implements Invariant {
         @Override
