@@ -70,8 +70,8 @@ class NumberKindsTest {
     }
 
     /// Compares the fields of its entries in different ways.
-    public static final class Stamps implements Protocol<Stamps.Bounds> {
-        record Bounds() {}
+    public static final class Stamps implements Protocol<Stamps.Limits> {
+        record Limits() {}
 
         record Entry(int stamp, long epoch, int key, long tenant, int value, long size) {
             boolean precedes(Entry other) {
@@ -84,18 +84,18 @@ class NumberKindsTest {
             }
         }
 
-        record Node(List<Entry> entries) {}
+        record Shelf(List<Entry> entries) {}
 
         @Override
-        public Setup setup(Bounds bounds) {
-            return new Setup().hosts(Node.class, 1, _ -> Outcome.to(new Node(List.of())));
+        public Setup setup(Limits bounds) {
+            return new Setup().hosts(Shelf.class, 1, _ -> Outcome.to(new Shelf(List.of())));
         }
 
-        record Trim() implements HostAction<Node> {
+        record Trim() implements HostAction<Shelf> {
             @Override
-            public Outcome<Node> step(Node self, Local at) {
+            public Outcome<Shelf> step(Shelf self, Local at) {
                 return to(
-                        new Node(
+                        new Shelf(
                                 Values.filter(
                                         self.entries, it -> it.precedes(self.entries.getLast()))));
             }
