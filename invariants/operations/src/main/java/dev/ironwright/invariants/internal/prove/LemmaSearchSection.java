@@ -124,12 +124,12 @@ public record LemmaSearchSection(ProofDocument document) {
             case FALSE_CLAIM ->
                     isNetworkOrdered
                             ? "No lemma suffices: the prover ignores the order of packets, and a"
-                                  + " claim is false in an execution that may reorder them. Use"
-                                  + " check for the ordered network, or make the protocol tolerate"
-                                  + " reordering."
+                                    + " claim is false in an execution that may reorder them."
+                                    + " Check the model instead, or make the protocol tolerate"
+                                    + " reordering."
                             : "No lemma suffices: the prover ignores constraints and fault budgets,"
-                                  + " and a claim is false in an execution without them. Use check"
-                                  + " to look for a violation at the bounds of that execution.";
+                                    + " and a claim is false in an execution without them. Look"
+                                    + " for a violation at the bounds of that execution.";
             case LOOP_INVARIANT ->
                     "A loop invariant disables the lemma search, so the proof has only the model's"
                             + " own lemmas. To enable the search, use a stream, or a loop that only"
