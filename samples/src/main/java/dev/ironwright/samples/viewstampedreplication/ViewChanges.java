@@ -63,7 +63,7 @@ interface ViewChanges {
                     in.stream().filter(it -> it.message().view() == self.view()).toList();
             var nextStates =
                     doViewChanges.stream()
-                            .flatMap(it -> startViews(self, it, doViewChanges))
+                            .flatMap(it -> statesWith(self, it, doViewChanges))
                             .distinct()
                             .toList();
             if (nextStates.isEmpty()) return skip("too few DoViewChange messages");
@@ -73,17 +73,17 @@ interface ViewChanges {
         /// Two members of a quorum determine its result, because they can supply the most
         /// recent log and the highest commit number. Returns the results for the pairs that
         /// include `one`.
-        private Stream<Replica> startViews(
+        private Stream<Replica> statesWith(
                 Replica self, Packet<DoViewChange> one, List<Packet<DoViewChange>> all) {
             return all.stream()
                     .filter(other -> !other.source().equals(one.source()))
                     .flatMap(
-                            other -> startView(self, one.message(), other.message(), all).stream());
+                            other -> stateFrom(self, one.message(), other.message(), all).stream());
         }
 
         /// Returns the new state, if f+1 replicas have no more recent log and no higher
         /// commit number than these two.
-        private Optional<Replica> startView(
+        private Optional<Replica> stateFrom(
                 Replica self,
                 DoViewChange one,
                 DoViewChange other,
