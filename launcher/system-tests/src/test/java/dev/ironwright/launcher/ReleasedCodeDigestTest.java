@@ -85,7 +85,8 @@ class ReleasedCodeDigestTest {
         "single-copy-register, 660eaea94ec2e199",
         "two-phase-commit, a60a6e3c889f0f91",
         "viewstamped-replication, 90d1f80f36b0784c",
-        "viewstamped-replication, 39436bc7ca7a2c45"
+        "viewstamped-replication, 39436bc7ca7a2c45",
+        "viewstamped-replication:service, 29c8b31bfd2dc03b"
     })
     void rewordedSampleIsDeclaredCompatibleWithItsEarlierCode(String sample, String earlierDigest) {
         var code = GeneratedSamples.code(sample);
