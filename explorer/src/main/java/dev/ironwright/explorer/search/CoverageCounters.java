@@ -97,8 +97,9 @@ public final class CoverageCounters {
 
     /// Counts a pruned state once for each constraint that it violates.
     void countPrunedState(Arrival prunedState, Monitor claimMonitor) {
-        for (int constraintIndex : claimMonitor.constraints()) {
-            if (claimMonitor.breaks(constraintIndex, prunedState)) {
+        var constraints = claimMonitor.constraints();
+        for (int constraintIndex : constraints) {
+            if (constraints.size() == 1 || claimMonitor.breaks(constraintIndex, prunedState)) {
                 prunedByConstraint[constraintIndex]++;
             }
         }

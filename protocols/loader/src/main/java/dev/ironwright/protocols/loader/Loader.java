@@ -54,7 +54,7 @@ public final class Loader {
     /// @param classPath jars and class folders; the project's sources take precedence over them
     public static Loaded load(String modelName, List<Path> classPath) {
         var libraries = Libraries.addedByUser(classPath);
-        return switch (ModelName.parse(modelName, Library.builtIn())) {
+        return switch (ModelName.parse(modelName)) {
             case ModelName.BuiltIn(var libraryEntry, var variantName) ->
                     variantName
                             .map(requestedVariant ->
@@ -214,7 +214,7 @@ public final class Loader {
     /// @throws LoadException if the sources are missing or unreadable
     public static Sources sources(String modelName) {
         return Sources.of(
-                switch (ModelName.parse(modelName, Library.builtIn())) {
+                switch (ModelName.parse(modelName)) {
                     case ModelName.BuiltIn(var libraryEntry, var variantName) ->
                             variantName
                                     .map(requestedVariant ->
@@ -238,7 +238,7 @@ public final class Loader {
     /// @throws LoadException if the model is missing or a variant is unreadable
     public static List<Variant> configurations(String modelName) {
         List<SourceFile> variantFiles =
-                switch (ModelName.parse(modelName, Library.builtIn())) {
+                switch (ModelName.parse(modelName)) {
                     case ModelName.BuiltIn(var libraryEntry, var _) ->
                             libraryEntry.packageFiles().variants();
                     case ModelName.JavaFile(var path, var _) -> SourceReader.readVariants(path);

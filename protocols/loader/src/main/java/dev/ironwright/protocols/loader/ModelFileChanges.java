@@ -26,7 +26,7 @@ public final class ModelFileChanges {
     ///
     /// @throws LoadException if there is no such model
     public static Optional<ModelFileChanges> of(String modelName, List<Path> classPath) {
-        return ModelName.parse(modelName, Library.builtIn()) instanceof ModelName.BuiltIn
+        return ModelName.parse(modelName) instanceof ModelName.BuiltIn
                 ? Optional.empty()
                 : ModelInputs.of(modelName, classPath)
                         .map(it -> new ModelFileChanges(it, classPath));

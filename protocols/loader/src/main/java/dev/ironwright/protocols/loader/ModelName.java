@@ -30,7 +30,7 @@ sealed interface ModelName {
     /// which can be written as `./lock`.
     ///
     /// @throws LoadException if there is no such model
-    static ModelName parse(String text, Library library) {
+    static ModelName parse(String text) {
         var argument = ModelArgument.parse(text);
         if (argument.location().isBlank()) {
             throw new LoadException(
@@ -40,13 +40,20 @@ sealed interface ModelName {
                             + " script, check for a variable that is not set");
         }
         var variantName = argument.variantName();
-        return library.entry(argument.location())
+        return findBuiltIn(argument.location())
                 .<ModelName>map(libraryEntry -> new BuiltIn(libraryEntry, variantName))
                 .or(() ->
                         argument.path()
                                 .filter(Files::exists)
                                 .map(path -> fromPath(path, variantName)))
-                .orElseThrow(() -> unknownModelError(argument.location(), library));
+                .orElseThrow(() -> unknownModelError(argument.location()));
+    }
+
+    /// Listing the built-in protocols opens every jar, which a model in a file need not wait for.
+    private static Optional<Library.Entry> findBuiltIn(String name) {
+        return PATH_LIKE_NAME.matcher(name).matches()
+                ? Optional.empty()
+                : Library.builtIn().entry(name);
     }
 
     private static ModelName fromPath(Path path, Optional<String> variantName) {
@@ -70,7 +77,7 @@ sealed interface ModelName {
                 "the file %s is not a model; specify %s".formatted(path, ACCEPTED_MODEL_KINDS));
     }
 
-    private static LoadException unknownModelError(String name, Library library) {
+    private static LoadException unknownModelError(String name) {
         if (PATH_LIKE_NAME.matcher(name).matches()) {
             return new LoadException(
                     "no such file: %s; specify %s".formatted(name, ACCEPTED_MODEL_KINDS));
@@ -78,6 +85,8 @@ sealed interface ModelName {
         return LoadException.ofUnknownName(
                 "no such model: %s%s"
                         .formatted(
-                                name, ClosestName.suggestionText(name, library.protocolNames())));
+                                name,
+                                ClosestName.suggestionText(
+                                        name, Library.builtIn().protocolNames())));
     }
 }
