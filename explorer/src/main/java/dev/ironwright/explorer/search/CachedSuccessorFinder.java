@@ -105,7 +105,8 @@ final class CachedSuccessorFinder implements SuccessorFinder {
                                     chunk.layout(),
                                     coverageCounters,
                                     usableDeliveryMasks,
-                                    mayHavePacketBitsets);
+                                    mayHavePacketBitsets,
+                                    transitionIndexTable);
         }
         expandsAsPacketBitsets =
                 usesTransitionIndex

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -38,6 +41,7 @@ final class PackedTransitionIndex {
     private final @Nullable DeliveryMasks deliveryMasks;
     private final PacketSet packetsInFlight = new PacketSet();
     private final LookupGroup[] lookupGroups;
+    private final Map<KeyShape, @Nullable CountedRowGroup[]> entriesByShape = new HashMap<>();
 
     /// True if some deliveries or inboxes are looked up by the bits of the packets.
     private final boolean usesPacketMasks;
@@ -57,16 +61,16 @@ final class PackedTransitionIndex {
         /// source.
         final @Nullable CountedRowGroup[] rowGroupsByKey;
 
-        /// @param keyBitCount the width of the key, or -1 if it is too wide
+        /// @param rowGroupsByKey may come from an earlier index whose keys mean the same
         LookupGroup(
                 List<TransitionRowLookup> rowLookups,
                 List<KeySegment> keySegments,
-                int keyBitCount) {
+                @Nullable CountedRowGroup[] rowGroupsByKey) {
             this.rowLookups = rowLookups.toArray(TransitionRowLookup[]::new);
             firstKeyWordIndex = keySegments.isEmpty() ? 0 : keySegments.getFirst().wordIndex;
             firstKeyWordMask = keySegments.isEmpty() ? 0 : keySegments.getFirst().keyBitMask;
             otherKeySegments = keySegments.stream().skip(1).toArray(KeySegment[]::new);
-            rowGroupsByKey = new CountedRowGroup[keyBitCount < 0 ? 0 : 1 << keyBitCount];
+            this.rowGroupsByKey = rowGroupsByKey;
         }
 
         int extractKey(StateChunk chunk, int stateIndex) {
@@ -91,16 +95,25 @@ final class PackedTransitionIndex {
     /// offset in the key.
     private record KeySegment(int wordIndex, long keyBitMask, int shiftInKey) {}
 
+    /// What the keys of a group mean, wherever its slots are in a packed state.
+    ///
+    /// @param slots from the least significant bits of a key to the most significant ones
+    private record KeyShape(
+            List<TransitionRowLookup> rowLookups, List<Integer> slots, List<Integer> widths) {}
+
     /// @param deliveryMasks null if packets cannot be represented as bits
     /// @param allowsPacketBitsets whether states can be in bit form, so that no key may contain
     ///     a channel
+    /// @param previous the index that this one replaces. A new layout usually widens only one slot,
+    ///     so most groups keep their entries.
     PackedTransitionIndex(
             Tables transitionTables,
             TransitionRowLookup[] rowLookups,
             PackedLayout stateLayout,
             CoverageCounters coverageCounters,
             @Nullable DeliveryMasks deliveryMasks,
-            boolean allowsPacketBitsets) {
+            boolean allowsPacketBitsets,
+            @Nullable PackedTransitionIndex previous) {
         this.transitionTables = transitionTables;
         this.stateLayout = stateLayout;
         this.coverageCounters = coverageCounters;
@@ -113,7 +126,12 @@ final class PackedTransitionIndex {
                 deliveryMasks != null
                         && wideKeyLookups.stream()
                                 .anyMatch(it -> it.perPacketDelivery() != null || it.readsInbox());
+        if (previous != null) {
+            entriesByShape.putAll(previous.entriesByShape);
+        }
         lookupGroups = groupLookups(rowLookups);
+        var usedEntries = Stream.of(lookupGroups).map(it -> it.rowGroupsByKey).toList();
+        entriesByShape.values().retainAll(usedEntries);
     }
 
     /// Returns true if this index is valid for the layout and the representation of packets.
@@ -162,7 +180,7 @@ final class PackedTransitionIndex {
                 currentGroupLookups.add(rowLookup);
                 inputSlotsOf(rowLookup).forEach(keySlots::set);
             } else if (delivery == null || !followsDeliveryLookup) {
-                groups.add(new LookupGroup(List.of(rowLookup), List.of(), -1));
+                groups.add(new LookupGroup(List.of(rowLookup), List.of(), new CountedRowGroup[0]));
             }
             followsDeliveryLookup = delivery != null;
         }
@@ -175,11 +193,29 @@ final class PackedTransitionIndex {
     private void finishLookupGroup(
             List<TransitionRowLookup> rowLookups, BitSet keySlots, List<LookupGroup> groups) {
         if (!rowLookups.isEmpty()) {
-            groups.add(
-                    new LookupGroup(rowLookups, keySegmentsOf(keySlots), keyBitCountOf(keySlots)));
+            var entries =
+                    entriesByShape.computeIfAbsent(
+                            shapeOf(rowLookups, keySlots),
+                            _ -> new CountedRowGroup[1 << keyBitCountOf(keySlots)]);
+            groups.add(new LookupGroup(rowLookups, keySegmentsOf(keySlots), entries));
         }
         rowLookups.clear();
         keySlots.clear();
+    }
+
+    private KeyShape shapeOf(List<TransitionRowLookup> rowLookups, BitSet keySlots) {
+        var byPosition =
+                Comparator.comparingInt(stateLayout::wordIndexOf)
+                        .thenComparingInt(
+                                slot -> Long.numberOfTrailingZeros(stateLayout.maskInWord(slot)));
+        var slots =
+                keySlots.stream()
+                        .filter(slot -> stateLayout.slotWidth(slot) > 0)
+                        .boxed()
+                        .sorted(byPosition)
+                        .toList();
+        var widths = slots.stream().map(stateLayout::slotWidth).toList();
+        return new KeyShape(List.copyOf(rowLookups), slots, widths);
     }
 
     private boolean hasTooWideKey(TransitionRowLookup rowLookup) {
