@@ -6,6 +6,7 @@ import dev.ironwright.explorer.partialorder.LocalGraph;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// A [Monitor] whose deprecated methods call their replacements, so that callers of either
@@ -20,6 +21,11 @@ public interface InternalMonitor extends Monitor {
 
     @Override
     void checkSymmetry();
+
+    /// Does the divisible part of [#checkSymmetry] in advance.
+    ///
+    /// @param allThreads runs a task on every thread, and waits for them
+    default void checkSymmetryInParallel(Consumer<Runnable> allThreads) {}
 
     @Override
     Optional<AbstractRun> specificationTrace(int claimIndex, List<int[]> traceStates);

@@ -91,11 +91,19 @@ final class ActionResultCache {
         resultsByKey.values().forEach(listener);
     }
 
-    /// Returns the cell for a key, evaluating the action on a cache miss.
+    /// Returns the cell for a key, evaluating the action on a cache miss. Takes the lock only to
+    /// add a cell.
     LocalCell getOrEvaluate(LocalCell.Key resultKey, Object state, Object unfilteredInput) {
-        var actionResult =
-                getOrAdd(new StepEvaluation(transitionTables, resultKey, state, unfilteredInput));
-        verifyDeterminism(takeFullBatch());
+        var actionResult = resultsByKey.get(resultKey);
+        if (actionResult == null) {
+            var evaluation = evaluateIfAbsent(resultKey, state, unfilteredInput);
+            List<LocalCell> batch;
+            synchronized (transitionTables) {
+                actionResult = getOrAdd(evaluation);
+                batch = takeFullBatch();
+            }
+            verifyDeterminism(batch);
+        }
         return actionResult;
     }
 

@@ -18,6 +18,8 @@ import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.SharedAction;
 import dev.ironwright.protocols.model.MistakeException;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,16 +28,22 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// Verifies a declared symmetry: permuting an action's inputs must permute its result in the
 /// same manner.
 ///
 /// Every reached action evaluation is compared with its image under each generator of the
 /// symmetry group. The images are then checked in turn, up to a limit.
+///
+/// Several threads can compare cells at once. The lock on the tables guards the queues.
 public final class Equivariance {
 
     /// The maximum number of unreached cells to check.
     private static final int MAX_UNREACHED_CHECKS = 100_000;
+
+    /// Fewer cells are not worth waking the other workers.
+    private static final int MIN_SHARED_CHECKS = 64;
 
     private final Tables transitionTables;
     private final List<Exchange> swaps;
@@ -97,6 +105,27 @@ public final class Equivariance {
         unreachedCheckLimit = Math.min(limit, MAX_UNREACHED_CHECKS);
     }
 
+    /// Compares the queued cells on several threads, so that [#checkNewResults] has little left to
+    /// do. Does nothing while a journal is recording, since its replay needs the same order of ids.
+    ///
+    /// @param allThreads runs a task on every thread, and waits for them
+    /// @throws MistakeException if a step is not symmetric
+    public void checkInParallel(Consumer<Runnable> allThreads) {
+        synchronized (transitionTables) {
+            long unreachedCount =
+                    Math.min(
+                            uncheckedPermutedResults.size(),
+                            unreachedCheckLimit - unreachedCheckCount);
+            long queuedCount = uncheckedResults.size() + Math.max(0, unreachedCount);
+            int minCount = transitionTables.optimizations().threshold(MIN_SHARED_CHECKS, 1);
+            if (queuedCount < minCount || transitionTables.journal().isRecording()) {
+                return;
+            }
+            inboxFilterCheck.checkNewMessages();
+        }
+        allThreads.accept(this::compareQueuedResults);
+    }
+
     /// Checks the cells reached since the last call.
     ///
     /// @throws MistakeException if a step is not symmetric
@@ -110,33 +139,54 @@ public final class Equivariance {
 
     private void checkQueuedResults() {
         inboxFilterCheck.checkNewMessages();
-        while (!uncheckedResults.isEmpty()) {
-            checkUnderAllSwaps(uncheckedResults.remove());
-        }
-        while (!uncheckedPermutedResults.isEmpty() && unreachedCheckCount < unreachedCheckLimit) {
-            unreachedCheckCount++;
-            checkUnderAllSwaps(uncheckedPermutedResults.remove());
-        }
+        compareQueuedResults();
         hasDiscardedImages |= !ghostCheck.checkNewUpdates();
         hasDiscardedImages |= !transitionTables.rowTable().checkCrashSymmetry(swaps);
     }
 
-    private void checkUnderAllSwaps(LocalCell actionResult) {
-        if (comparedKeys.add(actionResult.key())) {
+    /// A thread may leave while another still adds images, which that one then takes itself.
+    private void compareQueuedResults() {
+        for (var cell = takeUncompared(); cell != null; cell = takeUncompared()) {
             for (var swap : swaps) {
-                var permutedResult = permutedResult(actionResult, swap);
-                if (!matchesPermutedResult(actionResult, permutedResult, swap.images)) {
-                    throw asymmetryError(actionResult, swap, describe(permutedResult));
+                compareWithImage(cell, swap);
+            }
+        }
+    }
+
+    /// Takes the next cell that nobody has compared, reached ones first. Returns null if none is due.
+    private @Nullable LocalCell takeUncompared() {
+        synchronized (transitionTables) {
+            while (true) {
+                var cell = uncheckedResults.poll();
+                if (cell == null) {
+                    if (uncheckedPermutedResults.isEmpty()
+                            || unreachedCheckCount >= unreachedCheckLimit) {
+                        return null;
+                    }
+                    unreachedCheckCount++;
+                    cell = uncheckedPermutedResults.remove();
                 }
-                if (transitionTables.hasGhost()) {
-                    ghostCheck.recordPermutedEvents(
-                            swap,
-                            eventsByRenamedEffect(actionResult, swap.images),
-                            eventsByEffect(permutedResult));
+                if (comparedKeys.add(cell.key())) {
+                    return cell;
                 }
-                if (queuedKeys.add(permutedResult.key())) {
-                    uncheckedPermutedResults.add(permutedResult);
-                }
+            }
+        }
+    }
+
+    private void compareWithImage(LocalCell actionResult, Exchange swap) {
+        var permutedResult = permutedResult(actionResult, swap);
+        if (!matchesPermutedResult(actionResult, permutedResult, swap.images)) {
+            throw asymmetryError(actionResult, swap, describe(permutedResult));
+        }
+        synchronized (transitionTables) {
+            if (transitionTables.hasGhost()) {
+                ghostCheck.recordPermutedEvents(
+                        swap,
+                        eventsByRenamedEffect(actionResult, swap.images),
+                        eventsByEffect(permutedResult));
+            }
+            if (queuedKeys.add(permutedResult.key())) {
+                uncheckedPermutedResults.add(permutedResult);
             }
         }
     }
@@ -238,10 +288,11 @@ public final class Equivariance {
             int stateId,
             Object actorState) {
         var permutedReader = inboxFilterCheck.findReader(actionIndex, hostIndex);
-        int inboxId =
-                inboxFilterCheck
-                        .findReader(resultKey.action(), resultKey.host())
-                        .permutedInboxId((int) resultKey.read(), swapMapping, permutedReader);
+        var reader = inboxFilterCheck.findReader(resultKey.action(), resultKey.host());
+        int inboxId;
+        synchronized (transitionTables) {
+            inboxId = reader.permutedInboxId((int) resultKey.read(), swapMapping, permutedReader);
+        }
         var permutedKey =
                 new LocalCell.Key(
                         actionIndex,

@@ -16,14 +16,16 @@ import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /// Applies one symmetry permutation to state vectors, using a lookup table of value ids for
 /// each slot.
 ///
-/// The entries are computed on first use, under the lock on the transition tables. After that,
-/// permuting a state does not touch model values.
+/// The entries are computed on first use, and stored under the lock on the transition tables.
+/// After that, permuting a state does not touch model values.
 public final class Images {
 
     private static final VarHandle INT_ARRAY_HANDLE =
@@ -34,7 +36,7 @@ public final class Images {
     private final UnaryOperator<Object> renaming;
     private final int[] permutedHostIndexes;
     private final Map<BoundAction, Integer> indexByAction = new HashMap<>();
-    private final Map<Integer, Integer> permutedActionIndexes = new HashMap<>();
+    private final Map<Integer, Integer> permutedActionIndexes = new ConcurrentHashMap<>();
     private final int[] permutedSlots;
     private final boolean[] noSkippedSlots;
     private final int journalIndex;
@@ -151,8 +153,9 @@ public final class Images {
     }
 
     private int computePermutedId(int slot, int valueId) {
+        var interning = preparePermutedValue(slot, valueId);
         synchronized (transitionTables) {
-            int permutedId = internPermutedValue(slot, valueId);
+            int permutedId = interning.getAsInt();
             var cachedIds = permutedIdsBySlot;
             if (slot >= cachedIds.length) {
                 int cachedSlotCount = cachedIds.length;
@@ -187,50 +190,52 @@ public final class Images {
         }
     }
 
-    private int internPermutedValue(int slot, int valueId) {
-        assert Thread.holdsLock(transitionTables);
+    /// Renames a value, which needs no lock. The result interns it, and must be called with the lock.
+    private IntSupplier preparePermutedValue(int slot, int valueId) {
         if (slot < transitionTables.hosts()) {
             var permutedValue = renaming.apply(transitionTables.states(slot).value(valueId));
-            return transitionTables.states(permutedHostIndexes[slot]).id(permutedValue);
+            return transitionTables.states(permutedHostIndexes[slot]).prepare(permutedValue);
         }
         if (slot == transitionTables.sharedSlot()) {
             return transitionTables.hasShared()
                     ? transitionTables
                             .sharedValues()
-                            .id(renaming.apply(transitionTables.shared(valueId)))
-                    : valueId;
+                            .prepare(renaming.apply(transitionTables.shared(valueId)))
+                    : () -> valueId;
         }
         if (slot == transitionTables.ghostSlot()) {
-            return transitionTables.hasGhost()
-                    ? transitionTables.ghostId(renaming.apply(transitionTables.ghost(valueId)))
-                    : valueId;
+            if (!transitionTables.hasGhost()) {
+                return () -> valueId;
+            }
+            var permutedValue = renaming.apply(transitionTables.ghost(valueId));
+            return () -> transitionTables.ghostId(permutedValue);
         }
         if (slot < transitionTables.firstChannelSlot()) {
             var permutedValue = renaming.apply(transitionTables.environment(valueId));
-            return transitionTables.environments().id((Environment) permutedValue);
+            return () -> transitionTables.environments().id((Environment) permutedValue);
         }
         var channel = transitionTables.channelAt(slot);
-        var permutedValue = transitionTables.channelAt(permutedSlot(slot));
         var permutedMessages =
                 channel.packets(valueId).stream().map(this::permutedMessage).toList();
-        return permutedValue.contentOf(permutedMessages);
+        return () -> transitionTables.channelAt(permutedSlot(slot)).contentOf(permutedMessages);
     }
 
     private Message permutedMessage(Packet<?> packet) {
         return (Message) renaming.apply(packet.message());
     }
 
-    /// Returns the id of the permuted message in the permuted channel. The caller must hold
-    /// the lock on the tables.
+    /// Returns the id of the permuted message in the permuted channel.
     int permutedMessageId(Channel channel, int messageId) {
-        assert Thread.holdsLock(transitionTables);
         var permutedChannel = transitionTables.channelAt(permutedSlot(channel.slot()));
-        int knownMessageCount = permutedChannel.sent();
-        int permutedMessageId = permutedChannel.message(permutedMessage(channel.packet(messageId)));
-        if (permutedChannel.sent() > knownMessageCount) {
-            recordInJournal(EntryKind.IMAGE_MESSAGE, channel.slot(), messageId, permutedMessageId);
+        var permutedMessage = permutedMessage(channel.packet(messageId));
+        synchronized (transitionTables) {
+            int knownMessageCount = permutedChannel.sent();
+            int permutedId = permutedChannel.message(permutedMessage);
+            if (permutedChannel.sent() > knownMessageCount) {
+                recordInJournal(EntryKind.IMAGE_MESSAGE, channel.slot(), messageId, permutedId);
+            }
+            return permutedId;
         }
-        return permutedMessageId;
     }
 
     /// Returns the ids of the permuted messages, sorted unless the network is ordered. The
@@ -245,11 +250,15 @@ public final class Images {
                         : permutedIds.sorted());
     }
 
-    /// Returns the index of the permuted action, or -1 if it does not exist. The caller must
-    /// hold the lock on the tables.
+    /// Returns the index of the permuted action, or -1 if it does not exist.
     int permutedActionIndex(int actionIndex) {
-        assert Thread.holdsLock(transitionTables);
-        return permutedActionIndexes.computeIfAbsent(actionIndex, this::findPermutedAction);
+        var knownIndex = permutedActionIndexes.get(actionIndex);
+        if (knownIndex != null) {
+            return knownIndex;
+        }
+        synchronized (transitionTables) {
+            return permutedActionIndexes.computeIfAbsent(actionIndex, this::findPermutedAction);
+        }
     }
 
     private int findPermutedAction(int actionIndex) {

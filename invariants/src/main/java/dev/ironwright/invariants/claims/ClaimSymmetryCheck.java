@@ -11,11 +11,13 @@ import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.model.MistakeException;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayDeque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -34,9 +36,10 @@ public final class ClaimSymmetryCheck {
     private final List<Exchange> symmetrySwaps;
     private final Queue<ClaimEvaluation> pendingEvaluations = new ConcurrentLinkedQueue<>();
     private final Queue<ClaimEvaluation> swappedEvaluations = new ArrayDeque<>();
-    private final Set<ClaimBinding> queuedBindings = new HashSet<>();
-    private final Set<ClaimBinding> checkedBindings = new HashSet<>();
+    private final Set<ClaimBinding> queuedBindings = ConcurrentHashMap.newKeySet();
+    private final Set<ClaimBinding> checkedBindings = ConcurrentHashMap.newKeySet();
     private int extraCheckCount;
+    private volatile boolean hasCheckedDomains;
     private boolean isSampling;
 
     private record ClaimBinding(Claim claim, List<?> witnessCandidates) {}
@@ -75,25 +78,45 @@ public final class ClaimSymmetryCheck {
         });
     }
 
-    /// Checks the recorded evaluations, and their images up to a total of `extraCheckLimit`.
+    /// Checks the recorded evaluations, and their images up to a total of `extraCheckLimit`. Several
+    /// threads may call it at once, and then share the work.
     public void checkRecordedEvaluations(long extraCheckLimit) {
-        if (checkedBindings.isEmpty()) {
+        if (!hasCheckedDomains) {
             checkDomainsAreSymmetric();
+            hasCheckedDomains = true;
         }
-        for (var pendingEvaluation = pendingEvaluations.poll();
-                pendingEvaluation != null;
-                pendingEvaluation = pendingEvaluations.poll()) {
-            checkEvaluation(pendingEvaluation);
+        for (var next = takeNext(extraCheckLimit); next != null; next = takeNext(extraCheckLimit)) {
+            checkEvaluation(next);
         }
-        while (!swappedEvaluations.isEmpty()
-                && extraCheckCount < Math.min(extraCheckLimit, MAX_EXTRA_CHECKS)) {
+    }
+
+    /// Returns how many evaluations [#checkRecordedEvaluations] would start with.
+    public synchronized long dueCount(long extraCheckLimit) {
+        long extraCount = Math.min(swappedEvaluations.size(), extraChecksLeft(extraCheckLimit));
+        return pendingEvaluations.size() + extraCount;
+    }
+
+    private long extraChecksLeft(long extraCheckLimit) {
+        return Math.max(0, Math.min(extraCheckLimit, MAX_EXTRA_CHECKS) - extraCheckCount);
+    }
+
+    /// Takes a recorded evaluation, or else an image. Returns null if none is due.
+    private @Nullable ClaimEvaluation takeNext(long extraCheckLimit) {
+        var recorded = pendingEvaluations.poll();
+        if (recorded != null) {
+            return recorded;
+        }
+        synchronized (this) {
+            if (swappedEvaluations.isEmpty() || extraChecksLeft(extraCheckLimit) == 0) {
+                return null;
+            }
             extraCheckCount++;
-            checkEvaluation(swappedEvaluations.remove());
+            return swappedEvaluations.remove();
         }
     }
 
     /// Returns true if the limit has left images of recorded evaluations unchecked.
-    public boolean hasUncheckedImages() {
+    public synchronized boolean hasUncheckedImages() {
         return swappedEvaluations.stream()
                 .map(it -> new ClaimBinding(it.claim(), it.witnessCandidates()))
                 .anyMatch(binding -> !checkedBindings.contains(binding));
@@ -130,7 +153,9 @@ public final class ClaimSymmetryCheck {
             if (queuedBindings.add(
                     new ClaimBinding(
                             swappedEvaluation.claim(), swappedEvaluation.witnessCandidates()))) {
-                swappedEvaluations.add(swappedEvaluation);
+                synchronized (this) {
+                    swappedEvaluations.add(swappedEvaluation);
+                }
             }
         }
     }

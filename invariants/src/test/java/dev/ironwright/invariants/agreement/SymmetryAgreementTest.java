@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -140,6 +141,33 @@ class SymmetryAgreementTest {
                         smallSeeds(SEEDS, seed -> team(seed, network, ASYMMETRY_RARITY)),
                         seed -> isRejected(seed, network));
         assertTrue(rejected > SEEDS / 4, () -> "refused=" + rejected);
+    }
+
+    /// In eager mode, all workers take part in the symmetry check of every level.
+    @Tag("integration")
+    @ParameterizedTest
+    @EnumSource
+    void severalWorkersCheckTheSameStepsAsOne(Network network) {
+        var plan =
+                Plan.DEFAULT.withSymmetry(Plan.Symmetry.ON).withOptimizations(Optimizations.EAGER);
+        var labels = new HashSet<String>();
+        for (int rarity : List.of(0, ASYMMETRY_RARITY)) {
+            for (long seed : smallSeeds(SEEDS, it -> team(it, network, rarity)).toArray()) {
+                var instance = team(STATE_CLAIMS_ONLY, seed, network, rarity);
+                var serial = Agreement.check(instance, plan.withWorkers(1));
+                var shared = Agreement.check(instance, plan.withWorkers(4));
+                var context = "seed=%d rarity=%d".formatted(seed, rarity);
+                assertEquals(serial.verdict().label(), shared.verdict().label(), context);
+                if (shared.verdict() instanceof Verdict.Failed(var mistake, var _)) {
+                    assertEquals(Mistake.Kind.NOT_SYMMETRIC, mistake.kind(), context);
+                } else {
+                    assertEquals(serial.census().distinct(), shared.census().distinct(), context);
+                    assertEquals(serial.symmetry(), shared.symmetry(), context);
+                }
+                labels.add(serial.verdict().label());
+            }
+        }
+        assertTrue(labels.contains("error") && labels.size() > 1, labels::toString);
     }
 
     @Tag("long")

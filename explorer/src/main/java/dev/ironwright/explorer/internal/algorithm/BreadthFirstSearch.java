@@ -143,7 +143,8 @@ final class BreadthFirstSearch implements SearchAlgorithm {
         saveCheckpoint();
         expandLevels(pool);
         if (checkpointSaver.isEmpty()) {
-            pool.runAndWait(() -> reduction.finishVerification(distinctStateCount()), () -> {});
+            pool.runAndWait(
+                    () -> reduction.finishVerification(distinctStateCount(), pool), () -> {});
         }
         saveCheckpoint();
     }
@@ -256,10 +257,10 @@ final class BreadthFirstSearch implements SearchAlgorithm {
         }
     }
 
-    private void verifyStoredValues() {
+    private void verifyStoredValues(WorkerPool pool) {
         transitionTables.verify();
         if (checkpointSaver.isEmpty()) {
-            reduction.budgetVerification(distinctStateCount());
+            reduction.startVerification(distinctStateCount(), pool);
         }
         reduction.verifyAssumptions();
         interningPolicy.verifyValuesHashable();
@@ -283,7 +284,7 @@ final class BreadthFirstSearch implements SearchAlgorithm {
                                     sourceFrontier::takeNextChunk, writer, this::shouldContinue);
                     // A separate task would put the threads to sleep once more in every level.
                     if (unfinishedWorkers.decrementAndGet() == 0) {
-                        verifyStoredValues();
+                        verifyStoredValues(pool);
                     }
                     return layout;
                 };

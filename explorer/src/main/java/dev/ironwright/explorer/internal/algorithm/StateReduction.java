@@ -14,6 +14,7 @@ import dev.ironwright.explorer.search.SearchContext;
 import dev.ironwright.explorer.search.SearchFindings;
 import dev.ironwright.explorer.search.SearchWorker;
 import dev.ironwright.explorer.search.StateObserver;
+import dev.ironwright.explorer.search.WorkerPool;
 import dev.ironwright.explorer.store.StateTree;
 import dev.ironwright.explorer.store.VisitedSet;
 import dev.ironwright.explorer.tables.Arrival;
@@ -101,11 +102,12 @@ interface StateReduction {
     /// @throws dev.ironwright.protocols.model.MistakeException if the model violates them
     default void verifyAssumptions() {}
 
-    /// Lets [#verifyAssumptions] postpone checks that cost more than the search so far.
-    default void budgetVerification(long stateCount) {}
+    /// Precedes [#verifyAssumptions] in a search without checkpoints. It postpones checks that cost
+    /// more than the search so far, and divides others among the pool's threads, which must be idle.
+    default void startVerification(long stateCount, WorkerPool pool) {}
 
     /// Runs the postponed checks at the end of a search, if they are affordable.
-    default void finishVerification(long stateCount) {}
+    default void finishVerification(long stateCount, WorkerPool pool) {}
 
     PathBuilder newPathBuilder(PredecessorLookup predecessorLookup, List<int[]> initialStates);
 

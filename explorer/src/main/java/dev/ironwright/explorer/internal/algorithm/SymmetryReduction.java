@@ -5,10 +5,12 @@ import dev.ironwright.explorer.SymmetryUse;
 import dev.ironwright.explorer.internal.trace.PathBuilder;
 import dev.ironwright.explorer.internal.trace.PredecessorLookup;
 import dev.ironwright.explorer.internal.trace.SymmetryPathBuilder;
+import dev.ironwright.explorer.search.InternalMonitor;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.search.SearchFindings;
 import dev.ironwright.explorer.search.SearchWorker;
 import dev.ironwright.explorer.search.SymmetryWorker;
+import dev.ironwright.explorer.search.WorkerPool;
 import dev.ironwright.explorer.store.StateTree;
 import dev.ironwright.explorer.store.VisitedSet;
 import dev.ironwright.explorer.symmetry.Symmetry;
@@ -119,15 +121,16 @@ final class SymmetryReduction implements StateReduction {
     }
 
     @Override
-    public void budgetVerification(long stateCount) {
+    public void startVerification(long stateCount, WorkerPool pool) {
         limitUnreachedChecks(
                 stateCount < SMALL_SEARCH_STATES || canonicalLevelCount != ALL_LEVELS
                         ? stateCount / STATES_PER_UNREACHED_CHECK
                         : Long.MAX_VALUE);
+        verifyInParallel(pool);
     }
 
     @Override
-    public void finishVerification(long stateCount) {
+    public void finishVerification(long stateCount, WorkerPool pool) {
         unreducedSizeListener.accept(symmetry.unreducedSize().lowerBound());
         // Following the images cannot complete a sample, and costs more than the confirmation.
         boolean isLeftToConfirmation =
@@ -137,7 +140,19 @@ final class SymmetryReduction implements StateReduction {
                                 < SymmetrySampling.CONFIRMATION_STATE_LIMIT;
         if (stateCount < SMALL_SEARCH_STATES && !isLeftToConfirmation) {
             limitUnreachedChecks(Long.MAX_VALUE);
+            verifyInParallel(pool);
             verifyAssumptions();
+        }
+    }
+
+    private void verifyInParallel(WorkerPool pool) {
+        equivarianceChecker.checkInParallel(pool::runOnAllThreads);
+        // An asymmetric step explains more than the claims that it makes fail, so it is reported
+        // first.
+        equivarianceChecker.checkNewResults();
+        symmetry.sampling().throwIfAsymmetric();
+        if (claimMonitor instanceof InternalMonitor monitor) {
+            monitor.checkSymmetryInParallel(pool::runOnAllThreads);
         }
     }
 

@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -141,6 +142,12 @@ public final class ClaimMonitor implements InternalMonitor {
         synchronized (transitionTables) {
             symmetryChecks.ifPresent(SymmetryChecks::checkRecordedEvaluations);
         }
+    }
+
+    @Override
+    public void checkSymmetryInParallel(Consumer<Runnable> allThreads) {
+        symmetryChecks.ifPresent(
+                it -> it.checkInParallel(allThreads, transitionTables.optimizations()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.claims.monitor;
 
+import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.symmetry.Symmetry;
 import dev.ironwright.explorer.symmetry.SymmetrySampling;
 import dev.ironwright.explorer.tables.SlotValues;
@@ -9,11 +10,15 @@ import dev.ironwright.invariants.claims.refinement.RefinementChecker;
 import dev.ironwright.invariants.claims.refinement.RefinementSymmetryCheck;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Verifies the declared symmetry for all claims and refinements of one search.
 final class SymmetryChecks {
+
+    /// Fewer evaluations are not worth waking the other workers.
+    private static final int MIN_SHARED_CHECKS = 64;
 
     private final SymmetrySampling sampling;
     private final List<CheckedClaim> checkedClaims;
@@ -55,10 +60,23 @@ final class SymmetryChecks {
         }
     }
 
-    /// Checks the evaluations that were recorded since the last call.
-    void checkRecordedEvaluations() {
+    /// Checks the recorded evaluations of claims on several threads, if there are enough.
+    void checkInParallel(Consumer<Runnable> allThreads, Optimizations optimizations) {
+        long limit = sampling.unreachedCheckLimit();
+        long dueCount = checkedClaims.stream().mapToLong(it -> it.check.dueCount(limit)).sum();
+        if (dueCount >= optimizations.threshold(MIN_SHARED_CHECKS, 1)) {
+            allThreads.accept(this::checkClaims);
+        }
+    }
+
+    private void checkClaims() {
         checkedClaims.forEach(
                 claim -> claim.check.checkRecordedEvaluations(sampling.unreachedCheckLimit()));
+    }
+
+    /// Checks the evaluations that were recorded since the last call.
+    void checkRecordedEvaluations() {
+        checkClaims();
         refinementChecks.forEach(Runnable::run);
         sampling.setHasUncheckedClaimImages(
                 checkedClaims.stream().anyMatch(claim -> claim.check.hasUncheckedImages())
