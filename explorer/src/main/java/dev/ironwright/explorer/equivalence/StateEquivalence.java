@@ -131,6 +131,21 @@ public final class StateEquivalence extends Equivalence<Object> {
         return false;
     }
 
+    /// Returns the equivalence by which this one compares the values of a field.
+    public Equivalence<Object> ofField(Field field) {
+        return new Equivalence<>() {
+            @Override
+            protected boolean doEquivalent(Object left, Object right) {
+                return left.equals(right) && indistinguishable(left, right, field, false);
+            }
+
+            @Override
+            protected int doHash(Object value) {
+                return value.hashCode();
+            }
+        };
+    }
+
     /// Returns true once two equal values were found not to be equivalent.
     public boolean hasSplitEqualValues() {
         return hasSplitEqualValues;

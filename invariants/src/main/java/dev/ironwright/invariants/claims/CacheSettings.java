@@ -14,8 +14,12 @@ import java.util.Set;
 /// @param missesBeforeReadTracking the number of cache misses in a group at which read tracking is
 ///   considered
 /// @param auditsEveryResult whether [CacheAudit] examines every result instead of a sample
+/// @param narrowsHosts whether invariants are first checked on [ObservedHostFields]
 public record CacheSettings(
-        Set<ClaimCache> enabledCaches, int missesBeforeReadTracking, boolean auditsEveryResult) {
+        Set<ClaimCache> enabledCaches,
+        int missesBeforeReadTracking,
+        boolean auditsEveryResult,
+        boolean narrowsHosts) {
 
     public static final int DEFAULT_MISSES_BEFORE_TRACKING = 1 << 10;
 
@@ -24,6 +28,8 @@ public record CacheSettings(
             "ironwright.internal.disabledClaimCaches";
 
     public CacheSettings {
+        assert !narrowsHosts || !enabledCaches.contains(ClaimCache.READ_TRACKING)
+                : "tracking must see every state in which the claims hold";
         enabledCaches = Sets.immutableEnumSet(enabledCaches);
     }
 
@@ -40,7 +46,21 @@ public record CacheSettings(
             enabledCaches.remove(ClaimCache.valueOf(cacheName));
         }
         return new CacheSettings(
-                enabledCaches, optimizations.threshold(DEFAULT_MISSES_BEFORE_TRACKING, 2), false);
+                enabledCaches,
+                optimizations.threshold(DEFAULT_MISSES_BEFORE_TRACKING, 2),
+                false,
+                false);
+    }
+
+    /// Returns the settings for random walks. Their host states rarely repeat, and their tables are
+    /// replaced before tracking the reads of claims pays off.
+    public static CacheSettings forWalks(Optimizations optimizations) {
+        var settings = of(optimizations).withoutCache(ClaimCache.READ_TRACKING);
+        return new CacheSettings(
+                settings.enabledCaches,
+                settings.missesBeforeReadTracking,
+                settings.auditsEveryResult,
+                optimizations.enabled());
     }
 
     public boolean usesCache(ClaimCache cache) {
@@ -51,14 +71,15 @@ public record CacheSettings(
         return new CacheSettings(
                 Sets.difference(enabledCaches, Set.of(cache)),
                 missesBeforeReadTracking,
-                auditsEveryResult);
+                auditsEveryResult,
+                narrowsHosts);
     }
 
     public CacheSettings withTrackingThreshold(int missCount) {
-        return new CacheSettings(enabledCaches, missCount, auditsEveryResult);
+        return new CacheSettings(enabledCaches, missCount, auditsEveryResult, narrowsHosts);
     }
 
     public CacheSettings auditingEveryResult() {
-        return new CacheSettings(enabledCaches, missesBeforeReadTracking, true);
+        return new CacheSettings(enabledCaches, missesBeforeReadTracking, true, narrowsHosts);
     }
 }

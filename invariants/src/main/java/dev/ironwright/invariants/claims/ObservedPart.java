@@ -30,6 +30,7 @@ public sealed interface ObservedPart
                 ObservedPart.AllPackets,
                 ObservedPart.AbstractState,
                 ObservedPart.GlobalVariables,
+                ObservedHostFields,
                 ObservedRoleHosts,
                 ObservedSlotChange,
                 ObservedCollection {

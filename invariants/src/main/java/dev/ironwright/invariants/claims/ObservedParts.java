@@ -3,6 +3,7 @@ package dev.ironwright.invariants.claims;
 import dev.ironwright.explorer.rows.Channel;
 import dev.ironwright.explorer.tables.InboxReader;
 import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.claims.ObservedHostFields.FieldIds;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.PacketCopies;
 import dev.ironwright.protocols.Packets;
@@ -28,6 +29,14 @@ public final class ObservedParts {
     private int knownChannelKindCount;
     private final Function<ClaimType, AbstractionFunction> abstractionLookup;
     private final Map<Component, ObservedPart> witnessSources = new HashMap<>();
+    private final Map<List<Object>, ObservedPart> partsByHostAndFields = new HashMap<>();
+    private final Map<List<Object>, FieldIds> idsByHostAndField = new HashMap<>();
+
+    /// Returns the parts that a component of a claim ranges over.
+    @FunctionalInterface
+    public interface Lookup {
+        List<ObservedPart> partsOf(ClaimType claim, Component component);
+    }
 
     /// @param abstractionLookup returns the abstraction function of a refinement
     public ObservedParts(
@@ -46,6 +55,35 @@ public final class ObservedParts {
                         nonPacketParts(component);
             };
         }
+    }
+
+    /// Like [#partsOf], but narrows each host to the fields that a claim can read, if they are known.
+    public List<ObservedPart> narrowedPartsOf(ClaimType claim, Component component) {
+        synchronized (transitionTables) {
+            return partsOf(component).stream()
+                    .map(it -> it instanceof ObservedPart.HostState host ? narrow(host, claim) : it)
+                    .toList();
+        }
+    }
+
+    private ObservedPart narrow(ObservedPart.HostState host, ClaimType claim) {
+        int index = host.hostIndex();
+        return ReadFields.ofHosts(claim, transitionTables.instance().role(index).state())
+                .filter(ReadFields::omitsSomeField)
+                .map(reads ->
+                        partsByHostAndFields.computeIfAbsent(
+                                List.of(index, reads), _ -> newHostFields(index, reads)))
+                .orElse(host);
+    }
+
+    private ObservedPart newHostFields(int hostIndex, ReadFields reads) {
+        var fields = new ArrayList<FieldIds>();
+        for (var field : reads.fields()) {
+            fields.add(
+                    idsByHostAndField.computeIfAbsent(
+                            List.of(hostIndex, field), _ -> new FieldIds(transitionTables, field)));
+        }
+        return new ObservedHostFields(transitionTables, hostIndex, fields);
     }
 
     /// Returns the parts of the state, such as hosts, that a quantified variable ranges over,

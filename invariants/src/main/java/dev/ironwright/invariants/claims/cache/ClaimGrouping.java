@@ -5,6 +5,7 @@ import com.google.common.primitives.ImmutableIntArray;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.ClaimEvaluator;
 import dev.ironwright.invariants.claims.ObservedPart;
+import dev.ironwright.invariants.claims.ObservedParts;
 import dev.ironwright.invariants.claims.PreparedClaim;
 import dev.ironwright.protocols.model.ClaimType;
 
@@ -26,6 +27,7 @@ final class ClaimGrouping {
 
     private final Tables transitionTables;
     private final CacheContext cacheContext;
+    private final ObservedParts.Lookup partLookup;
     private final List<GroupedClaim> groupedClaims;
     private final Map<ObservedPart, Integer> indicesByPart = new HashMap<>();
     private final Map<GroupKey, ClaimGroup> groupsByKey = new HashMap<>();
@@ -76,7 +78,12 @@ final class ClaimGrouping {
         }
     }
 
-    ClaimGrouping(Tables transitionTables, CacheContext cacheContext, List<PreparedClaim> claims) {
+    ClaimGrouping(
+            Tables transitionTables,
+            CacheContext cacheContext,
+            ObservedParts.Lookup partLookup,
+            List<PreparedClaim> claims) {
+        this.partLookup = partLookup;
         this.transitionTables = transitionTables;
         this.cacheContext = cacheContext;
         groupedClaims =
@@ -113,11 +120,8 @@ final class ClaimGrouping {
         for (int i = 0; i < groupedClaim.currentParts.size(); i++) {
             groupedClaim.groupedParts.get(i).addAll(groupedClaim.currentParts.get(i));
             int componentIndex = groupedClaim.evaluator.stateComponentIndices().get(i);
-            groupedClaim.currentParts.set(
-                    i,
-                    cacheContext
-                            .observedParts()
-                            .partsOf(groupedClaim.claimType.components().get(componentIndex)));
+            var component = groupedClaim.claimType.components().get(componentIndex);
+            groupedClaim.currentParts.set(i, partLookup.partsOf(groupedClaim.claimType, component));
             hasNewParts |=
                     groupedClaim.currentParts.get(i).size()
                             > groupedClaim.groupedParts.get(i).size();

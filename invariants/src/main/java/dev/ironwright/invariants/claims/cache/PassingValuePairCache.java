@@ -2,6 +2,7 @@ package dev.ironwright.invariants.claims.cache;
 
 import dev.ironwright.invariants.claims.BitMatrix;
 import dev.ironwright.invariants.claims.ObservedCollection;
+import dev.ironwright.invariants.claims.ObservedHostFields;
 import dev.ironwright.invariants.claims.ObservedPart;
 import dev.ironwright.invariants.claims.ObservedRoleHosts;
 import dev.ironwright.invariants.claims.ObservedSlotChange;
@@ -55,6 +56,7 @@ final class PassingValuePairCache {
             case ObservedPart.HostState _,
                     ObservedPart.ChannelPackets _,
                     ObservedPart.GlobalVariables _,
+                    ObservedHostFields _,
                     ObservedSlotChange _ ->
                     true;
             case ObservedPart.Inbox _,

@@ -9,24 +9,15 @@ import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.CacheAudit;
 import dev.ironwright.invariants.claims.ClaimEvaluator;
 import dev.ironwright.invariants.claims.PreparedClaim;
+import dev.ironwright.invariants.claims.ReadFields;
 import dev.ironwright.invariants.claims.UncachedClaimCheck;
 import dev.ironwright.invariants.claims.cache.CacheContext;
 import dev.ironwright.invariants.claims.cache.CachedClaimChecker;
-import dev.ironwright.protocols.InParts;
-import dev.ironwright.protocols.history.Linearizable;
-import dev.ironwright.protocols.internal.bytecode.ComponentReads;
-import dev.ironwright.protocols.internal.collect.ValueOrder;
-import dev.ironwright.protocols.model.ClaimType;
-import dev.ironwright.protocols.model.Component;
-import dev.ironwright.protocols.model.Records;
 
 import org.jspecify.annotations.Nullable;
 
-import java.lang.reflect.Field;
-import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /// Spares one worker some evaluations of a state claim that reads a direct slot: those after a step
 /// that changes no component that it reads, and those with inputs that have passed recently.
@@ -42,7 +33,7 @@ final class DirectClaimCache {
     private final Supplier<UncachedClaimCheck> uncountedCheck;
 
     /// The fields of the shared record that the claim can read, or null if they are unknown.
-    private final Field @Nullable [] readFields;
+    private final @Nullable ReadFields readFields;
 
     /// A direct-mapped set of the 64-bit hashes of inputs with which the claim has held.
     private final long[] passingKeys = new long[CAPACITY];
@@ -58,7 +49,7 @@ final class DirectClaimCache {
         this.values = values;
         this.readsSlot = readsSlot;
         sharedSlot = tables.sharedSlot();
-        readFields = readFieldsOf(claim.firstClaimType());
+        readFields = ReadFields.ofShared(claim.firstClaimType()).orElse(null);
         audit = new CacheAudit(context.settings());
         uncountedCheck =
                 Suppliers.memoize(() -> {
@@ -67,28 +58,6 @@ final class DirectClaimCache {
                     return new UncachedClaimCheck(
                             tables, parts, PreparedClaim.of(evaluator, parts));
                 });
-    }
-
-    private static Field @Nullable [] readFieldsOf(ClaimType claim) {
-        var components = claim.components();
-        var sharedIndexes =
-                IntStream.range(0, components.size())
-                        .filter(i -> components.get(i) instanceof Component.SharedVariables)
-                        .toArray();
-        if (sharedIndexes.length != 1
-                || claim.witness().isPresent()
-                || claim.is(Linearizable.class)
-                || components.stream().anyMatch(Component.Abstraction.class::isInstance)) {
-            return null;
-        }
-        var sharedClass = Records.components(claim.record()).get(sharedIndexes[0]).getType();
-        var entryPoint = InParts.class.isAssignableFrom(claim.record()) ? "parts" : "holds";
-        return ComponentReads.of(claim.record(), entryPoint, sharedClass)
-                .map(names ->
-                        ValueOrder.fields(sharedClass).stream()
-                                .filter(it -> names.contains(it.getName()))
-                                .toArray(Field[]::new))
-                .orElse(null);
     }
 
     /// Checks a state, given that the claim held in its predecessor.
@@ -122,7 +91,6 @@ final class DirectClaimCache {
         return holds;
     }
 
-    @SuppressWarnings("ReferenceEquality")
     private boolean changesOnlyUnreadFields(Arrival step, int[] before) {
         if (readFields == null) {
             return false;
@@ -135,18 +103,7 @@ final class DirectClaimCache {
         }
         var oldRecord = values.value(sharedSlot, before[sharedSlot]);
         var newRecord = values.value(sharedSlot, step.state()[sharedSlot]);
-        if (oldRecord.getClass() != newRecord.getClass()) {
-            return false;
-        }
-        for (var field : readFields) {
-            var oldValue = ValueOrder.read(field, oldRecord);
-            var newValue = ValueOrder.read(field, newRecord);
-            if (oldValue != newValue
-                    && !(field.getType().isPrimitive() && Objects.equals(oldValue, newValue))) {
-                return false;
-            }
-        }
-        return true;
+        return readFields.areSameIn(oldRecord, newRecord);
     }
 
     private boolean evaluate(int[] state) {

@@ -36,7 +36,7 @@ public final class PacketClaimChecks {
 
     public PacketClaimChecks(
             Tables transitionTables,
-            ObservedParts observedParts,
+            ObservedParts.Lookup partLookup,
             List<PacketClaim> claims,
             CacheSettings settings) {
         assert Thread.holdsLock(transitionTables);
@@ -50,12 +50,10 @@ public final class PacketClaimChecks {
             checks.add(new PerPacketClaimCheck(transitionTables, null, packetPairClaims));
         }
         for (var claim : claims) {
-            for (var pairedStatePart : pairedStateParts(claim, observedParts)) {
+            for (var pairedStatePart : pairedStateParts(claim, partLookup)) {
                 if (claim.packetSetPosition() >= 0) {
                     var packetSetPart =
-                            observedParts
-                                    .partsOf(claim.components().get(claim.packetSetPosition()))
-                                    .getFirst();
+                            partsAt(claim.packetSetPosition(), claim, partLookup).getFirst();
                     checks.add(
                             new PacketSetCheck(
                                     transitionTables,
@@ -111,12 +109,17 @@ public final class PacketClaimChecks {
     }
 
     private static List<Optional<ObservedPart>> pairedStateParts(
-            PacketClaim claim, ObservedParts observedParts) {
+            PacketClaim claim, ObservedParts.Lookup partLookup) {
         return claim.pairedPartPosition() < 0
                 ? List.of(Optional.empty())
-                : observedParts.partsOf(claim.components().get(claim.pairedPartPosition())).stream()
+                : partsAt(claim.pairedPartPosition(), claim, partLookup).stream()
                         .map(Optional::of)
                         .toList();
+    }
+
+    private static List<ObservedPart> partsAt(
+            int position, PacketClaim claim, ObservedParts.Lookup partLookup) {
+        return partLookup.partsOf(claim.evaluator().claimType(), claim.components().get(position));
     }
 
     private PacketClaimCheck[] checksMatching(Predicate<PacketClaimCheck> filter) {

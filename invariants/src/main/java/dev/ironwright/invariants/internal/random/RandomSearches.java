@@ -11,7 +11,6 @@ import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.claims.CacheSettings;
-import dev.ironwright.invariants.claims.ClaimCache;
 import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
 import dev.ironwright.protocols.model.Instance;
 
@@ -33,11 +32,8 @@ public final class RandomSearches {
                 RandomSearches::newMonitor);
     }
 
-    /// A walker's tables are replaced before tracking the reads of claims pays off.
     private static Monitor newMonitor(Tables tables) {
-        var settings =
-                CacheSettings.of(tables.optimizations()).withoutCache(ClaimCache.READ_TRACKING);
-        return new ClaimMonitor(tables, settings);
+        return new ClaimMonitor(tables, CacheSettings.forWalks(tables.optimizations()));
     }
 
     /// Returns the report of an incomplete search, with the verdict of a random search.

@@ -107,7 +107,7 @@ public final class ModelInputs {
     /// Returns a test for the model's own files, and adds the folders that were searched.
     private Predicate<Path> selectFiles(Path modelPath, Set<Path> searchedFolders) {
         try {
-            return switch (ModelName.parse(modelName, Library.builtIn())) {
+            return switch (ModelName.parse(modelName)) {
                 case ModelName.JavaFile(var path, var suffix) ->
                         selectSources(
                                 path,
