@@ -14,6 +14,7 @@ import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.invariants.report.text.LineWrapper;
+import dev.ironwright.launcher.cli.check.ModelWatcher;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
@@ -84,6 +85,9 @@ public final class ProveCommand implements Command {
                                         OptionSpecs.flagOption(
                                                 "--details",
                                                 "prints the whole report of a large proof"),
+                                        OptionSpecs.flagOption(
+                                                ModelWatcher.OPTION,
+                                                "proves again whenever a source is saved"),
                                         ProofPageFile.optionSpec(),
                                         OutputFile.forceOption(),
                                         OptionSpecs.formatOption())),
@@ -121,6 +125,17 @@ public final class ProveCommand implements Command {
 
     @Override
     public ExitCode run(ParsedOptions options, Console console) throws IOException {
+        if (!options.hasOption(ModelWatcher.OPTION)) {
+            return runOnce(options, console);
+        }
+        var modelChoice = ModelChoice.of(options);
+        // No edit of the model can correct an option, so such an error ends the command.
+        var _ = parseRequest(options, modelChoice);
+        return new ModelWatcher(ModelWatcher.Activity.PROOF, options, console)
+                .repeat(modelChoice, () -> runOnce(options, console));
+    }
+
+    private static ExitCode runOnce(ParsedOptions options, Console console) throws IOException {
         var pageFile = ProofPageFile.of(options);
         var modelChoice = ModelChoice.of(options).withProperties(List.of());
         var request = parseRequest(options, modelChoice);

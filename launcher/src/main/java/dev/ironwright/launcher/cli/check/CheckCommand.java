@@ -83,7 +83,7 @@ public final class CheckCommand implements Command {
                         OptionSpecs.flagOption(
                                 "--coverage", "prints which actions and claims were exercised"),
                         OptionSpecs.flagOption(
-                                "--watch", "checks again whenever a source is saved"),
+                                ModelWatcher.OPTION, "checks again whenever a source is saved"),
                         OptionSpecs.clusterOption(),
                         OptionSpecs.partitionsOption());
         var command =
@@ -107,8 +107,11 @@ public final class CheckCommand implements Command {
 
     @Override
     public ExitCode run(ParsedOptions parsedOptions, Console console) {
-        if (parsedOptions.hasOption("--watch")) {
-            return new CheckWatcher(parsedOptions, console).run();
+        if (parsedOptions.hasOption(ModelWatcher.OPTION)) {
+            return new ModelWatcher(ModelWatcher.Activity.CHECK, parsedOptions, console)
+                    .repeat(
+                            CheckArguments.of(parsedOptions).modelChoice(),
+                            () -> run(CheckArguments.of(parsedOptions), parsedOptions, console));
         }
         if (ClusterProcess.needsChildJvm(parsedOptions)) {
             return new ClusterProcess(console).run("check", parsedOptions);

@@ -16,7 +16,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /// Runs an operation in the terminal, with a progress line and cancellation by Ctrl-C.
 public final class TerminalRunner {
@@ -27,8 +26,9 @@ public final class TerminalRunner {
 
     /// Runs a command whose operations stop, and throw [CancellationException] instead of returning a
     /// partial result, once `obsolescence` completes.
-    public static <T> T runUntil(CompletableFuture<?> obsolescence, Supplier<T> command) {
-        return ScopedValue.where(OBSOLESCENCE, obsolescence).call(command::get);
+    public static <T, X extends Throwable> T runUntil(
+            CompletableFuture<?> obsolescence, ScopedValue.CallableOp<T, X> command) throws X {
+        return ScopedValue.where(OBSOLESCENCE, obsolescence).call(command);
     }
 
     static void throwIfObsolete() {

@@ -46,7 +46,7 @@ import java.util.stream.Stream;
 
 import javax.management.ObjectName;
 
-class CheckWatcherTest {
+class ModelWatcherTest {
     private static final String MODEL =
             """
             import dev.ironwright.protocols.*;
@@ -158,6 +158,38 @@ class CheckWatcherTest {
         await("Watching for changes");
     }
 
+    @Tag("integration")
+    @Test
+    void provesAgainAfterEachSaveAndSurvivesErrors() throws Exception {
+        var source =
+                """
+                import dev.ironwright.protocols.*;
+                public class Grow implements Protocol<Grow.Bounds> {
+                  record Bounds(@Default("2") int hosts) {}
+                  record Host(int n) {}
+                  public Setup setup(Bounds bounds) {
+                    return new Setup().hosts(Host.class, bounds.hosts(), _ -> Outcome.to(new Host(0)));
+                  }
+                  record Set() implements HostAction<Host> {
+                    public Outcome<Host> step(Host self, Local at) { return to(new Host(VALUE)); }
+                  }
+                  record Natural(At<Host> host) implements Invariant {
+                    public boolean holds() { return host.state().n() >= 0; }
+                  }
+                }
+                """;
+        var file = Files.writeString(folder.resolve("Grow.java"), source);
+        String[] arguments = {"prove", file.toString(), "--watch"};
+        executor.execute(() -> Main.run(arguments, output, output));
+        await("cannot find symbol");
+        Files.writeString(file, source.replace("VALUE", "1"));
+        await("Proving again.");
+        await("Proved: Natural");
+        Files.writeString(file, source.replace("VALUE", "-1"));
+        await("Violated: Natural");
+        await("Watching for changes");
+    }
+
     @Test
     void saveAbandonsALoadThatDoesNotReturn() {
         var saved = new CompletableFuture<Boolean>();
@@ -216,10 +248,13 @@ class CheckWatcherTest {
 
     @ParameterizedTest
     @CsvSource({
-        "lock, built in",
-        "lock --checkpoint saved, --checkpoint",
-        "lock --cluster local, --cluster",
-        "lock --format junit, JUnit"
+        "check lock, built in",
+        "prove lock, built in",
+        "prove lock --save-lemmas, --save-lemmas",
+        "prove lock --seed -1, --seed",
+        "check lock --checkpoint saved, --checkpoint",
+        "check lock --cluster local, --cluster",
+        "check lock --format junit, JUnit"
     })
     void unsupportedUsesAreRejected(String arguments, String message) {
         var text = new ByteArrayOutputStream();
@@ -227,7 +262,7 @@ class CheckWatcherTest {
 
         assertEquals(
                 ExitCode.OPTIONS.number(),
-                Main.run(("check --watch " + arguments).split(" ", -1), stream, stream));
+                Main.run((arguments + " --watch").split(" ", -1), stream, stream));
         assertTrue(text.toString(UTF_8).contains(message), text.toString(UTF_8));
     }
 }

@@ -5,27 +5,47 @@ import com.google.common.base.Stopwatch;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TerminalRunner;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.protocols.loader.ModelFileChanges;
 
+import java.io.IOException;
+import java.lang.ScopedValue.CallableOp;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
-/// Implements `check --watch`: repeats a check in this JVM whenever a file of the model is saved.
-record CheckWatcher(ParsedOptions options, Console console) {
+/// Implements `--watch`: repeats a check or a proof in this JVM whenever a file of the model is saved.
+public record ModelWatcher(Activity activity, ParsedOptions options, Console console) {
+    public static final String OPTION = "--watch";
+
     private static final long MIN_POLL_MILLIS = 40;
     private static final long MAX_POLL_MILLIS = 500;
 
+    /// What is repeated.
+    public enum Activity {
+        CHECK("check", "Checking"),
+        PROOF("proof", "Proving");
+
+        private final String noun;
+        private final String participle;
+
+        Activity(String noun, String participle) {
+            this.noun = noun;
+            this.participle = participle;
+        }
+    }
+
     /// Runs until the user interrupts it, or standard output is closed.
-    ExitCode run() {
+    ///
+    /// @param command reads the options anew each time, which expands wildcards again
+    public ExitCode repeat(ModelChoice model, CallableOp<ExitCode, IOException> command) {
         rejectUnsupportedOptions();
-        var model = CheckArguments.of(options).modelChoice();
         var changes =
                 ModelFileChanges.of(model.modelName(), model.classPath())
                         .orElseThrow(() ->
@@ -40,18 +60,20 @@ record CheckWatcher(ParsedOptions options, Console console) {
                     .name("watching")
                     .start(() -> pollUntilSaved(changes, saved));
             try {
-                if (!checkOnce(saved) || !awaitSave(saved)) {
+                if (!runOnce(command, saved) || !awaitSave(saved)) {
                     return ExitCode.INTERRUPTED;
                 }
             } finally {
                 saved.complete(false);
             }
-            console.printErr(List.of("", "A file of the model has changed. Checking again.", ""));
+            var notice = "A file of the model has changed. " + activity.participle + " again.";
+            console.printErr(List.of("", notice, ""));
         }
     }
 
     private void rejectUnsupportedOptions() {
-        for (var option : List.of("--checkpoint", "--cluster")) {
+        // Saving lemmas would change a file that the user is editing.
+        for (var option : List.of("--checkpoint", "--cluster", "--save-lemmas")) {
             if (options.hasOption(option)) {
                 throw CommandFailure.usageError(
                         "--watch cannot be combined with " + option,
@@ -84,20 +106,21 @@ record CheckWatcher(ParsedOptions options, Console console) {
         }
     }
 
-    /// Prints the result or the error of one check. Returns false if no other should follow.
-    private boolean checkOnce(CompletableFuture<Boolean> saved) {
+    /// Prints the result or the error of one run. Returns false if no other should follow.
+    private boolean runOnce(
+            CallableOp<ExitCode, IOException> command, CompletableFuture<Boolean> saved) {
         InterruptHandler.removeStopAction();
         try {
-            var arguments = CheckArguments.of(options); // Expands wildcards again.
-            var exitCode =
-                    TerminalRunner.runUntil(
-                            saved, () -> CheckCommand.run(arguments, options, console));
-            if (exitCode == ExitCode.INTERRUPTED) {
+            if (TerminalRunner.runUntil(saved, command) == ExitCode.INTERRUPTED) {
                 return false;
             }
         } catch (CancellationException _) {
-            console.printErr("The check was cancelled.");
-        } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
+            console.printErr("The " + activity.noun + " was cancelled.");
+        } catch (IOException
+                | RuntimeException
+                | LinkageError
+                | StackOverflowError
+                | AssertionError e) {
             new FailureReport(CommandFailure.of(e))
                     .printInFormat(
                             options.outputFormat(),
