@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # Compares Ironwright's end-to-end run time with SPIN, TLC and the machine's random memory read rate.
-#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--ports FOLDER] [--watch] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--microraft] [--against BUILD] [--stores] [--idle MODEL] [--spark] [--editor] [--caches …] [--lock …] [--stalls] [--bugs …] [--seeded …] [--lemmas …]
+#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--ports FOLDER] [--watch] [--background] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--microraft] [--against BUILD] [--stores] [--idle MODEL] [--spark] [--editor] [--caches …] [--lock …] [--stalls] [--bugs …] [--seeded …] [--lemmas …]
 # --only        runs only the workloads whose name contains NAME
 # --repeat      runs per workload; medians are printed (default: 3)
 # --tlc         tla2tools.jar, or another jar with tlc2.TLC: runs TLC too, once, with two workers and its usage statistics off
 # --write       puts the table into docs/benchmarks.md or launcher/benchmarks/README.md
 # --ports       instead, with --tlc: Java ports against their TLA+ originals, whose repositories are cloned in FOLDER; 5 minutes
-# --watch       instead: time to the first and the fourth verdict of "check --watch"
+# --watch       instead: time to the first and the fourth verdict of "check --watch" and "prove --watch"
+# --background  instead: complete searches with and without the random search; 5 minutes
 # --large       instead: throughput and memory of the large IronRSL and IronKV models, SECONDS each
 # --growth      instead: two-phase-commit with 5 to N resource managers, time and memory for each state
 # --servers     instead: generated servers and MicroRaft; 5 minutes
@@ -32,7 +33,7 @@ root=$(cd "$here/../.." && pwd)
 
 usage() { sed -n '2,/^[^#]/s/^# \{0,1\}//p' "$0"; }
 
-only='' ports='' watch='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' against='' stores='' idle='' start='' spark='' caches='' lock='' editor=''
+only='' ports='' watch='' background='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' against='' stores='' idle='' start='' spark='' caches='' lock='' editor=''
 while [ $# -gt 0 ]; do
   case $1 in
   --only) only=$2 && shift ;;
@@ -41,6 +42,7 @@ while [ $# -gt 0 ]; do
   --tlc) tlc=$(cd "$(dirname "$2")" && pwd)/$(basename "$2") && shift ;;
   --ports) ports=$2 && shift ;;
   --watch) watch=yes ;;
+  --background) background=yes ;;
   --growth) growth=$2 && shift ;;
   --write) write=yes ;;
   --allocation) allocation=yes ;;
@@ -306,7 +308,7 @@ ours() { # workers, file, distinct, generated, arguments
   workers=$1 into=$2 wanted=$3 generated=$4
   shift 4
   /usr/bin/time -o "$work/cost" -f '%e %U %S %M' \
-    "$root/ironwright" check "$@" --workers "$workers" --por off --random-search off --format json >"$work/out" 2>"$work/err" || {
+    "$root/ironwright" check "$@" --workers "$workers" --por off --format json >"$work/out" 2>"$work/err" || {
     cat "$work/err" >&2
     exit 1
   }
@@ -317,6 +319,17 @@ ours() { # workers, file, distinct, generated, arguments
     exit 1
   fi
   cost >>"$into"
+}
+
+# Copies a sample's model into another package, so that it is compiled and the start-up cache has no profile of it.
+copy_sample() { # name; prints the folder
+  package=${1//-/}
+  mkdir -p "$work/copies/$package"
+  for file in "$root/samples/src/main/java/dev/ironwright/samples/$package"/*.java; do
+    case $file in *Lemmas.java | */package-info.java) continue ;; esac
+    sed "s/dev\.ironwright\.samples\.$package/$package/" "$file" >"$work/copies/$package/${file##*/}"
+  done
+  echo "$work/copies/$package"
 }
 
 compile_spin() { # model, parameters; prints the seconds that generating and compiling took
@@ -365,18 +378,18 @@ ratio() { awk -v a="$1" -v b="$2" 'BEGIN {printf "%.2f ×", a / b}'; }
 
 "$root/ironwright" list >/dev/null # builds what is missing
 
-watched() { # model; prints the seconds to the first verdict, and from the third save to its verdict
+watched() { # model, command; prints the seconds to the first verdict, and from the third save to its verdict
   cp "$1" "$work/original"
   rm -f "$work/verdicts" && mkfifo "$work/verdicts"
   begun=$(date +%s%3N)
-  "$root/ironwright" check "$1" --watch --format json >"$work/verdicts" 2>"$work/err" </dev/null &
+  "$root/ironwright" "$2" "$1" --watch --format json >"$work/verdicts" 2>"$work/err" </dev/null &
   for save in 0 1 2 3; do
     if [ $save != 0 ]; then
       sleep 1
       begun=$(date +%s%3N)
       sed "s/skip(\"/&$save/" "$work/original" >"$1"
     fi
-    read -r -t 60 verdict && [[ $verdict == *'"distinctStates"'* ]] || { kill $! && cat "$work/err" >&2 && exit 1; }
+    read -r -t 60 verdict && [[ $verdict == *'"distinctStates"'* || $verdict == *'"verdict":"proved"'* ]] || { kill $! && cat "$work/err" >&2 && exit 1; }
     took[save]=$(($(date +%s%3N) - begun))
   done <"$work/verdicts"
   kill $! && { wait $! || true; }
@@ -385,15 +398,19 @@ watched() { # model; prints the seconds to the first verdict, and from the third
 }
 
 if [ -n "$watch" ]; then
-  mkdir "$work/Ticket" "$work/Hermes"
-  awk '/^```java/ {inside = 1; next} inside && /^```/ {exit} inside' "$root/docs/getting-started.md" >"$work/Ticket/Ticket.java"
+  mkdir "$work"/{Ticket,Hermes,TicketRing,QuorumLease}
+  first_listing() { awk '/^```java/ {inside = 1; next} inside && /^```/ {exit} inside' "$root/docs/$1"; }
+  first_listing getting-started.md >"$work/Ticket/Ticket.java"
+  first_listing proofs.md >"$work/TicketRing/TicketRing.java"
+  cp "$root/samples/proofs/QuorumLease.java" "$work/QuorumLease"
   cp "$root/launcher/system-tests/src/test/resources/ports/Hermes.java" "$work/Hermes"
   {
-    echo '| model | first check | fourth check |'
+    echo '| command | first verdict | fourth verdict |'
     echo '|---|---:|---:|'
-    for name in Ticket Hermes; do
-      for _ in $(seq "$repeat"); do watched "$work/$name/$name.java"; done >"$work/1"
-      medians "$work/1" | awk -v name=$name '{print "| `" name ".java` | " $1 " s | " $2 " s |"}'
+    for run in 'check Ticket' 'check Hermes' 'prove TicketRing' 'prove QuorumLease'; do
+      read -r command name <<<"$run"
+      for _ in $(seq "$repeat"); do watched "$work/$name/$name.java" "$command"; done >"$work/1"
+      medians "$work/1" | awk -v run="$run" '{print "| `" run ".java` | " $1 " s | " $2 " s |"}'
     done
     echo
     echo "Medians of $repeat runs. Measured with \`./ironwright bench --watch\`"
@@ -401,6 +418,36 @@ if [ -n "$watch" ]; then
   } >"$work/report"
   cat "$work/report"
   [ -z "$write" ] || put watch <"$work/report"
+  exit
+fi
+
+if [ -n "$background" ]; then
+  {
+    echo '| search | without | with | ratio |'
+    echo '|---|---:|---:|---:|'
+    while IFS='|' read -r distinct arguments; do
+      case $arguments in *"$only"*) ;; *) continue ;; esac
+      rm -f "$work"/[12]
+      # shellcheck disable=SC2086 # the arguments are words
+      for _ in $(seq "$repeat"); do
+        ours 2 "$work/1" "$distinct" '' $arguments --symmetry off --random-search off
+        ours 2 "$work/2" "$distinct" '' $arguments --symmetry off
+      done
+      read -r without _ < <(medians "$work/1")
+      read -r with _ < <(medians "$work/2")
+      echo "| \`$arguments\` | $without s | $with s | $(ratio "$with" "$without") |"
+    done <<'END'
+2192025|viewstamped-replication
+8220065|paxos-votes --set acceptors=3 --set values=2 --set maxBallot=3
+10340352|two-phase-commit --set resourceManagers=9
+9917563|lamport-mutex --set lastTime=11
+END
+    echo
+    echo "Medians of $repeat alternating runs, with two workers. Measured with \`./ironwright bench --background\`"
+    machine
+  } >"$work/report"
+  cat "$work/report"
+  [ -z "$write" ] || put background <"$work/report"
   exit
 fi
 
@@ -473,52 +520,57 @@ fi
 # The first table compares the checkers, and the second has Ironwright's details.
 peers=$work/peers.md details=$work/details.md
 header() { echo "| $1 |" && echo "| $1 |" | sed 's/[^|]\{1,\}/---/g'; }
-header 'workload | distinct | Ironwright | TLC | TLC / Ironwright | SPIN | SPIN / Ironwright | SPIN with compiling | with compiling / Ironwright' >"$peers"
+header 'workload | distinct | Ironwright | SPIN | SPIN / Ironwright | searches alone | TLC | TLC / Ironwright' >"$peers"
 header 'workload | 1 worker | 1 / 2 workers | distinct/s, 2 workers | CPU, 1 worker | peak, 1 worker | peak, SPIN | of random reads' >"$details"
 
 while IFS='|' read -r name arguments distinct generated model module; do
   case $name in *"$only"*) ;; *) continue ;; esac
   say "$name …"
-  rm -f "$work"/[1234]
+  rm -f "$work"/[1-6]
+  read -r sample options <<<"$arguments"
+  copy=$(copy_sample "$sample")
   words=1024
   while [ $((words * 3 / 4)) -lt "$distinct" ]; do words=$((words * 2)); done
   [ -n "$with_spin" ] || model=''
   # shellcheck disable=SC2086 # the model and its parameters, and the arguments, are words
-  [ -z "$model" ] || compiling=$(compile_spin $model)
   for _ in $(seq "$repeat"); do
-    # shellcheck disable=SC2086
-    ours 1 "$work/1" "$distinct" "$generated" $arguments --symmetry off
+    ours 2 "$work/5" "$distinct" "$generated" "$copy" $options --symmetry off
+    ours 1 "$work/1" "$distinct" "$generated" $arguments --symmetry off --random-search off
     made=$(number generatedStates <"$work/out")
     echo "$(number seconds <"$work/out") 0 0" >>"$work/4"
-    [ -z "$model" ] || spin_takes "$work/3" "$distinct"
-    # shellcheck disable=SC2086
-    ours 2 "$work/2" "$distinct" "$generated" $arguments --symmetry off
+    if [ -n "$model" ]; then
+      compiling=$(compile_spin $model)
+      spin_takes "$work/3" "$distinct"
+      tail -n 1 "$work/3" | awk -v compiling="$compiling" '{printf "%.2f 0 0\n", $1 + compiling}' >>"$work/6"
+    fi
+    ours 2 "$work/2" "$distinct" "$generated" $arguments --symmetry off --random-search off
   done
   [ -f "$work/reads.$words" ] || reads "$words" 1 >"$work/reads.$words"
   read -r one busy mib < <(medians "$work/1")
   read -r two _ < <(medians "$work/2")
+  read -r from_source _ < <(medians "$work/5")
   read -r inside _ < <(medians "$work/4")
   read -r rate _ <"$work/reads.$words"
-  tlc_cells=' | |' spin_cells=' | | | |' peak=''
+  tlc_cells=' | |' spin_cells=' | | |' peak=''
   if [ -n "$tlc" ] && [ -n "$module" ]; then
     # shellcheck disable=SC2086
     seconds=$(tlc_takes "$distinct" $module)
-    tlc_cells=" $seconds s | $(ratio "$seconds" "$two") |"
+    tlc_cells=" $seconds s | $(ratio "$seconds" "$from_source") |"
   fi
   if [ -n "$model" ]; then
     read -r seconds _ peak < <(medians "$work/3")
-    total=$(awk -v a="$seconds" -v b="$compiling" 'BEGIN {printf "%.2f", a + b}')
-    spin_cells=" $seconds s | $(ratio "$seconds" "$two") | $total s | $(ratio "$total" "$two") |"
+    read -r total _ < <(medians "$work/6")
+    spin_cells=" $total s | $(ratio "$total" "$from_source") | $(ratio "$seconds" "$two") |"
   fi
   reads=$(awk -v g="$made" -v i="$inside" -v r="$rate" 'BEGIN {printf "%.0f %%", 100 * g / i / r}')
   speed=$(awk -v d="$distinct" -v t="$two" 'BEGIN {printf "%.2f M", d / t / 1e6}')
-  echo "| $name | $distinct | $two s |$tlc_cells$spin_cells" >>"$peers"
+  echo "| $name | $distinct | $from_source s |$spin_cells$tlc_cells" >>"$peers"
   echo "| $name | $one s | $(ratio "$one" "$two") | $speed | $busy s | $mib MiB | ${peak:+$peak MiB} | $reads |" >>"$details"
 done <<<"$workloads"
 
 {
   cat "$peers" && echo
-  echo "Medians of $repeat alternating runs, including JVM start-up; ${tlc:+TLC and }SPIN's compilation ran once."
+  echo "Medians of $repeat alternating runs, including JVM start-up${tlc:+; TLC ran once}."
   [ "$repeat" = 3 ] && times='' || times=" --repeat $repeat"
   echo "Measured with \`./ironwright bench${only:+ --only \"$only\"}$times${tlc:+ --tlc tla2tools.jar}\`"
   machine
