@@ -3,6 +3,7 @@ package dev.ironwright.launcher.cli.analysis;
 import com.google.common.base.Stopwatch;
 
 import dev.ironwright.explorer.Control;
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.invariants.internal.prove.ExpectedProofVerdict;
 import dev.ironwright.invariants.internal.prove.LemmaPolicy;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
@@ -131,6 +132,13 @@ public final class ProveCommand implements Command {
         var modelChoice = ModelChoice.of(options);
         // No edit of the model can correct an option, so such an error ends the command.
         var _ = parseRequest(options, modelChoice);
+        var _ = ProofPageFile.of(options);
+        var expectedVerdict = options.stringValue("--expect").map(ExpectedProofVerdict::parse);
+        if (options.hasOption("--assume-lemmas")
+                && !options.hasOption("--property")
+                && expectedVerdict.isEmpty()) {
+            throw CommandFailure.usageError(Advice.SELECT_CLAIM_TO_WORK_ON.text());
+        }
         return new ModelWatcher(ModelWatcher.Activity.PROOF, options, console)
                 .repeat(modelChoice, () -> runOnce(options, console));
     }

@@ -252,6 +252,9 @@ class ModelWatcherTest {
         "prove lock, built in",
         "prove lock --save-lemmas, --save-lemmas",
         "prove lock --seed -1, --seed",
+        "prove lock --expect holds, --expect",
+        "prove lock --save-as proof.txt, --save-as",
+        "prove lock --assume-lemmas, --property",
         "check lock --checkpoint saved, --checkpoint",
         "check lock --cluster local, --cluster",
         "check lock --format junit, JUnit"
