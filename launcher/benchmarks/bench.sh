@@ -520,7 +520,7 @@ fi
 # The first table compares the checkers, and the second has Ironwright's details.
 peers=$work/peers.md details=$work/details.md
 header() { echo "| $1 |" && echo "| $1 |" | sed 's/[^|]\{1,\}/---/g'; }
-header 'workload | distinct | Ironwright | SPIN | SPIN / Ironwright | searches alone | TLC | TLC / Ironwright' >"$peers"
+header "workload | distinct | Ironwright | SPIN | SPIN / Ironwright | searches alone${tlc:+ | TLC | TLC / Ironwright}" >"$peers"
 header 'workload | 1 worker | 1 / 2 workers | distinct/s, 2 workers | CPU, 1 worker | peak, 1 worker | peak, SPIN | of random reads' >"$details"
 
 while IFS='|' read -r name arguments distinct generated model module; do
@@ -533,11 +533,11 @@ while IFS='|' read -r name arguments distinct generated model module; do
   while [ $((words * 3 / 4)) -lt "$distinct" ]; do words=$((words * 2)); done
   [ -n "$with_spin" ] || model=''
   # shellcheck disable=SC2086 # the model and its parameters, and the arguments, are words
+  ours 1 "$work/1" "$distinct" "$generated" $arguments --symmetry off --random-search off
+  inside=$(number seconds <"$work/out")
+  # shellcheck disable=SC2086
   for _ in $(seq "$repeat"); do
     ours 2 "$work/5" "$distinct" "$generated" "$copy" $options --symmetry off
-    ours 1 "$work/1" "$distinct" "$generated" $arguments --symmetry off --random-search off
-    made=$(number generatedStates <"$work/out")
-    echo "$(number seconds <"$work/out") 0 0" >>"$work/4"
     if [ -n "$model" ]; then
       compiling=$(compile_spin $model)
       spin_takes "$work/3" "$distinct"
@@ -549,9 +549,8 @@ while IFS='|' read -r name arguments distinct generated model module; do
   read -r one busy mib < <(medians "$work/1")
   read -r two _ < <(medians "$work/2")
   read -r from_source _ < <(medians "$work/5")
-  read -r inside _ < <(medians "$work/4")
   read -r rate _ <"$work/reads.$words"
-  tlc_cells=' | |' spin_cells=' | | |' peak=''
+  tlc_cells=${tlc:+ | |} spin_cells=' | | |' peak=''
   if [ -n "$tlc" ] && [ -n "$module" ]; then
     # shellcheck disable=SC2086
     seconds=$(tlc_takes "$distinct" $module)
