@@ -2,6 +2,7 @@ package dev.ironwright.explorer.search;
 
 import dev.ironwright.explorer.direct.UninternedSlotValues;
 import dev.ironwright.explorer.rows.PacketSet;
+import dev.ironwright.explorer.search.PackedTransitionIndex.PacketForm;
 import dev.ironwright.explorer.store.StateChunk;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Capacity;
@@ -104,8 +105,7 @@ final class CachedSuccessorFinder implements SuccessorFinder {
                                     currentLookups,
                                     chunk.layout(),
                                     coverageCounters,
-                                    usableDeliveryMasks,
-                                    mayHavePacketBitsets,
+                                    new PacketForm(usableDeliveryMasks, mayHavePacketBitsets),
                                     transitionIndexTable);
         }
         expandsAsPacketBitsets =

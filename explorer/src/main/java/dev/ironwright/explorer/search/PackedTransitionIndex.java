@@ -101,9 +101,13 @@ final class PackedTransitionIndex {
     private record KeyShape(
             List<TransitionRowLookup> rowLookups, List<Integer> slots, List<Integer> widths) {}
 
+    /// How the packets in flight are represented.
+    ///
     /// @param deliveryMasks null if packets cannot be represented as bits
     /// @param allowsPacketBitsets whether states can be in bit form, so that no key may contain
     ///     a channel
+    record PacketForm(@Nullable DeliveryMasks deliveryMasks, boolean allowsPacketBitsets) {}
+
     /// @param previous the index that this one replaces. A new layout usually widens only one slot,
     ///     so most groups keep their entries.
     PackedTransitionIndex(
@@ -111,14 +115,13 @@ final class PackedTransitionIndex {
             TransitionRowLookup[] rowLookups,
             PackedLayout stateLayout,
             CoverageCounters coverageCounters,
-            @Nullable DeliveryMasks deliveryMasks,
-            boolean allowsPacketBitsets,
+            PacketForm packetForm,
             @Nullable PackedTransitionIndex previous) {
         this.transitionTables = transitionTables;
         this.stateLayout = stateLayout;
         this.coverageCounters = coverageCounters;
-        this.deliveryMasks = deliveryMasks;
-        this.allowsPacketBitsets = allowsPacketBitsets;
+        deliveryMasks = packetForm.deliveryMasks;
+        allowsPacketBitsets = packetForm.allowsPacketBitsets;
         maxKeyBits =
                 transitionTables.optimizations().isEager() ? EAGER_MODE_KEY_BITS : MAX_KEY_BITS;
         var wideKeyLookups = Stream.of(rowLookups).filter(this::hasTooWideKey).toList();

@@ -1,10 +1,5 @@
 package dev.ironwright.explorer.tables;
 
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Multiset;
-import com.google.common.primitives.ImmutableIntArray;
-
-import dev.ironwright.explorer.rows.Event;
 import dev.ironwright.explorer.rows.LocalCell;
 import dev.ironwright.explorer.steps.StepErrors;
 import dev.ironwright.explorer.tables.Journal.EntryKind;
@@ -21,13 +16,10 @@ import dev.ironwright.protocols.model.MistakeException;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /// Verifies a declared symmetry: permuting an action's inputs must permute its result in the
@@ -51,6 +43,7 @@ public final class Equivariance {
     private final Queue<LocalCell> uncheckedPermutedResults = new ArrayDeque<>();
     private final Set<LocalCell.Key> queuedKeys = new HashSet<>();
     private final Set<LocalCell.Key> comparedKeys = new HashSet<>();
+    private final EffectComparison effects;
     private final InboxSymmetryCheck inboxFilterCheck;
     private final GhostSymmetryCheck ghostCheck;
     private int unreachedCheckCount;
@@ -66,6 +59,7 @@ public final class Equivariance {
     public Equivariance(Tables transitionTables, List<Exchange> swaps) {
         this.transitionTables = transitionTables;
         this.swaps = List.copyOf(swaps);
+        effects = new EffectComparison(transitionTables);
         inboxFilterCheck = new InboxSymmetryCheck(transitionTables, swaps);
         ghostCheck = new GhostSymmetryCheck(transitionTables, swaps);
         synchronized (transitionTables) {
@@ -175,37 +169,20 @@ public final class Equivariance {
 
     private void compareWithImage(LocalCell actionResult, Exchange swap) {
         var permutedResult = permutedResult(actionResult, swap);
-        if (!matchesPermutedResult(actionResult, permutedResult, swap.images)) {
+        if (!effects.matchesPermutedResult(actionResult, permutedResult, swap.images)) {
             throw asymmetryError(actionResult, swap, describe(permutedResult));
         }
         synchronized (transitionTables) {
             if (transitionTables.hasGhost()) {
                 ghostCheck.recordPermutedEvents(
                         swap,
-                        eventsByRenamedEffect(actionResult, swap.images),
-                        eventsByEffect(permutedResult));
+                        effects.eventsByRenamedEffect(actionResult, swap.images),
+                        effects.eventsByEffect(permutedResult));
             }
             if (queuedKeys.add(permutedResult.key())) {
                 uncheckedPermutedResults.add(permutedResult);
             }
         }
-    }
-
-    private Map<ImmutableIntArray, Event> eventsByEffect(LocalCell actionResult) {
-        var eventsByEffect = new HashMap<ImmutableIntArray, Event>();
-        actionResult.moves().forEach(move -> eventsByEffect.put(encodeEffect(move), move.event()));
-        return eventsByEffect;
-    }
-
-    private Map<ImmutableIntArray, Event> eventsByRenamedEffect(
-            LocalCell actionResult, Images swapMapping) {
-        var eventsByEffect = new HashMap<ImmutableIntArray, Event>();
-        actionResult
-                .moves()
-                .forEach(move ->
-                        eventsByEffect.put(
-                                renamedEffect(actionResult, move, swapMapping), move.event()));
-        return eventsByEffect;
     }
 
     private LocalCell permutedResult(LocalCell actionResult, Exchange swap) {
@@ -370,23 +347,6 @@ public final class Equivariance {
                 .getOrEvaluate(resultKey, actorState, actionInput);
     }
 
-    /// Returns true if permuting the outcomes of `actionResult` gives exactly the outcomes of
-    /// `permutedResult`, the result of the permuted action.
-    private boolean matchesPermutedResult(
-            LocalCell actionResult, LocalCell permutedResult, Images swapMapping) {
-        if (actionResult.moves().size() != permutedResult.moves().size()) {
-            return false;
-        }
-        return switch (actionResult.moves().size()) {
-            case 0 -> true;
-            case 1 ->
-                    renamedEffect(actionResult, actionResult.moves().getFirst(), swapMapping)
-                            .equals(encodeEffect(permutedResult.moves().getFirst()));
-            default ->
-                    renamedEffects(actionResult, swapMapping).equals(encodeEffects(permutedResult));
-        };
-    }
-
     /// Applies a permutation to the list of host states that a `ReadHosts` action reads.
     /// Returns the id of the permuted list, for use as the input of the permuted action.
     private int permuteHostStates(
@@ -399,79 +359,6 @@ public final class Equivariance {
                             hostIndexes[index], hostsReader.hostStateId(hostStatesId, index));
         }
         return transitionTables.rowTable().hostsReader(actionIndex).combinedIdOf(permutedStateIds);
-    }
-
-    /// Returns the encoded outcomes of an action evaluation as a multiset, so that their order
-    /// is ignored.
-    private Multiset<ImmutableIntArray> encodeEffects(LocalCell actionResult) {
-        var encodedEffects = HashMultiset.<ImmutableIntArray>create();
-        actionResult.moves().forEach(move -> encodedEffects.add(encodeEffect(move)));
-        return encodedEffects;
-    }
-
-    /// Encodes one outcome of an action as an array of ids, so that outcomes can be compared.
-    /// The encoding ignores the relative order of packets sent to different hosts.
-    private ImmutableIntArray encodeEffect(LocalCell.LocalMove move) {
-        if (move.sends().isEmpty()) {
-            return ImmutableIntArray.of(move.next(), move.shared());
-        }
-        var contentIdsBySlot = new TreeMap<Integer, Integer>();
-        var encodedSends = move.sends();
-        for (int i = 0; i < encodedSends.length(); i += 2) {
-            contentIdsBySlot.put(
-                    encodedSends.get(i),
-                    contentIdOfBatch(encodedSends.get(i), encodedSends.get(i + 1)));
-        }
-        return encodeEffect(move.next(), move.shared(), contentIdsBySlot);
-    }
-
-    private Multiset<ImmutableIntArray> renamedEffects(LocalCell actionResult, Images swapMapping) {
-        var encodedEffects = HashMultiset.<ImmutableIntArray>create();
-        actionResult
-                .moves()
-                .forEach(
-                        move -> encodedEffects.add(renamedEffect(actionResult, move, swapMapping)));
-        return encodedEffects;
-    }
-
-    private ImmutableIntArray renamedEffect(
-            LocalCell actionResult, LocalCell.LocalMove move, Images swapMapping) {
-        int sharedSlot = transitionTables.sharedSlot();
-        int partnerIndex =
-                transitionTables.actionResultCache().partnerHostIndex(actionResult.key());
-        int writtenValueId =
-                move.shared() < 0
-                        ? -1
-                        : swapMapping.id(
-                                partnerIndex < 0 ? sharedSlot : partnerIndex, move.shared());
-        int nextStateId =
-                swapMapping.id(
-                        actionResult.key().host() < 0 ? sharedSlot : actionResult.key().host(),
-                        move.next());
-        if (move.sends().isEmpty()) {
-            return ImmutableIntArray.of(nextStateId, writtenValueId);
-        }
-        var contentIdsBySlot = new TreeMap<Integer, Integer>();
-        var encodedSends = move.sends();
-        for (int i = 0; i < encodedSends.length(); i += 2) {
-            int slot = encodedSends.get(i);
-            contentIdsBySlot.put(
-                    swapMapping.permutedSlot(slot),
-                    swapMapping.id(slot, contentIdOfBatch(slot, encodedSends.get(i + 1))));
-        }
-        return encodeEffect(nextStateId, writtenValueId, contentIdsBySlot);
-    }
-
-    private int contentIdOfBatch(int slot, int messageBatchId) {
-        return transitionTables.channelAt(slot).contentOfBundle(messageBatchId);
-    }
-
-    private static ImmutableIntArray encodeEffect(
-            int nextStateId, int writtenValueId, Map<Integer, Integer> contentIdsBySlot) {
-        var encoding = ImmutableIntArray.builder().add(nextStateId).add(writtenValueId);
-        contentIdsBySlot.forEach(
-                (slot, channelContentId) -> encoding.add(slot).add(channelContentId));
-        return encoding.build();
     }
 
     private MistakeException asymmetryError(

@@ -29,7 +29,6 @@ import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.StepInvariant;
 import dev.ironwright.protocols.Temporal;
 import dev.ironwright.protocols.Witnessed;
-import dev.ironwright.protocols.model.MistakeException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +54,7 @@ public final class ClaimMonitor implements InternalMonitor {
     private final List<Integer> constraintIndices;
     private final int[] invariantIndices;
     private final CachedClaimChecker allInvariants;
-    private final @Nullable CachedClaimChecker narrowedInvariants;
+    private final NarrowedInvariants narrowedInvariants;
     private final int[] stepClaimIndices;
     private final CachedClaimChecker allStepInvariants;
     private final Tables transitionTables;
@@ -95,7 +94,7 @@ public final class ClaimMonitor implements InternalMonitor {
                         .sorted()
                         .toArray();
         allInvariants = conjunctionOf(invariantIndices);
-        narrowedInvariants = settings.narrowsHosts() ? allInvariants.withNarrowedHosts() : null;
+        narrowedInvariants = new NarrowedInvariants(allInvariants, settings);
         allStepInvariants = conjunctionOf(claimIndicesOf(StepInvariant.class).toArray());
         stepClaimIndices =
                 IntStream.concat(
@@ -149,8 +148,7 @@ public final class ClaimMonitor implements InternalMonitor {
 
     @Override
     public void checkSymmetryInParallel(Consumer<Runnable> allThreads) {
-        symmetryChecks.ifPresent(
-                it -> it.checkInParallel(allThreads, transitionTables.optimizations()));
+        symmetryChecks.ifPresent(it -> it.checkInParallel(allThreads, transitionTables));
     }
 
     @Override
@@ -269,7 +267,7 @@ public final class ClaimMonitor implements InternalMonitor {
 
     /// Returns the first invariant that a state violates, or [#NONE].
     public int firstViolatedInvariant(Arrival state) {
-        if (narrowedInvariantsHold(state) || allInvariants.holdsIfHeldBefore(state)) {
+        if (narrowedInvariants.areKnownToHold(state) || allInvariants.holdsIfHeldBefore(state)) {
             return NONE;
         }
         canCheckIncrementally = false;
@@ -278,15 +276,6 @@ public final class ClaimMonitor implements InternalMonitor {
                 invariantIndices,
                 claimIndex ->
                         claimTables[claimIndex].holdsFromScratch(state.state(), state.state()));
-    }
-
-    /// Leaves a violation or an error to the check of whole states, whose values reports can show.
-    private boolean narrowedInvariantsHold(Arrival state) {
-        try {
-            return narrowedInvariants != null && narrowedInvariants.holdsIfHeldBefore(state);
-        } catch (MistakeException _) {
-            return false;
-        }
     }
 
     /// Checks the invariants with a time limit, which does not apply to identifying a

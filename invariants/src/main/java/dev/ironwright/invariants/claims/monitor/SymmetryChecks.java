@@ -1,9 +1,9 @@
 package dev.ironwright.invariants.claims.monitor;
 
-import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.symmetry.Symmetry;
 import dev.ironwright.explorer.symmetry.SymmetrySampling;
 import dev.ironwright.explorer.tables.SlotValues;
+import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.ClaimSymmetryCheck;
 import dev.ironwright.invariants.claims.cache.CachedClaimChecker;
 import dev.ironwright.invariants.claims.refinement.RefinementChecker;
@@ -61,10 +61,10 @@ final class SymmetryChecks {
     }
 
     /// Checks the recorded evaluations of claims on several threads, if there are enough.
-    void checkInParallel(Consumer<Runnable> allThreads, Optimizations optimizations) {
+    void checkInParallel(Consumer<Runnable> allThreads, Tables tables) {
         long limit = sampling.unreachedCheckLimit();
         long dueCount = checkedClaims.stream().mapToLong(it -> it.check.dueCount(limit)).sum();
-        if (dueCount >= optimizations.threshold(MIN_SHARED_CHECKS, 1)) {
+        if (dueCount >= tables.optimizations().threshold(MIN_SHARED_CHECKS, 1)) {
             allThreads.accept(this::checkClaims);
         }
     }
