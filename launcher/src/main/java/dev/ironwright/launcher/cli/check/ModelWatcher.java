@@ -43,7 +43,7 @@ public record ModelWatcher(Activity activity, ParsedOptions options, Console con
 
     /// Runs until the user interrupts it, or standard output is closed.
     ///
-    /// @param command reads the options anew each time, which expands wildcards again
+    /// @param command reads the options each time, which expands wildcards again
     public ExitCode repeat(ModelChoice model, CallableOp<ExitCode, IOException> command) {
         rejectUnsupportedOptions();
         var changes =
