@@ -7,7 +7,7 @@ import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.internal.check.ModelCheck;
+import dev.ironwright.operations.check.ModelCheck;
 import dev.ironwright.protocols.loader.Loader;
 
 import java.io.IOException;

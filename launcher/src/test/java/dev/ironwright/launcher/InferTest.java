@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Splitter;
 import com.google.common.io.Resources;
 
-import dev.ironwright.invariants.internal.induct.InductionCheck;
+import dev.ironwright.operations.induct.InductionCheck;
 import dev.ironwright.protocols.loader.Loader;
 
 import org.junit.jupiter.api.Tag;

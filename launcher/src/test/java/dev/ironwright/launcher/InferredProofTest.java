@@ -8,9 +8,9 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.internal.prove.LemmaPolicy;
-import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.operations.prove.LemmaPolicy;
+import dev.ironwright.operations.prove.ProofAttempt;
 import dev.ironwright.protocols.loader.Loader;
 
 import org.junit.jupiter.api.Tag;

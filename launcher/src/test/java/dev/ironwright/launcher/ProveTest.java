@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.internal.prove.ProofAttempt;
+import dev.ironwright.operations.prove.ProofAttempt;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.PortableInstance;
 

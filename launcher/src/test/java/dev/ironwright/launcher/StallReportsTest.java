@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.internal.check.CheckDocument;
-import dev.ironwright.invariants.internal.check.ModelCheck;
-import dev.ironwright.invariants.internal.status.ClaimStatus;
-import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.launcher.json.CheckJson;
 import dev.ironwright.launcher.json.Json;
+import dev.ironwright.operations.check.CheckDocument;
+import dev.ironwright.operations.check.ModelCheck;
+import dev.ironwright.operations.status.ClaimStatus;
+import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.protocols.loader.Loader;
 
 import org.junit.jupiter.api.Tag;

@@ -1,14 +1,14 @@
 package dev.ironwright.junit;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.internal.generate.ExportSummary;
-import dev.ironwright.invariants.internal.prove.ExpectedProofVerdict;
-import dev.ironwright.invariants.internal.prove.LemmaPolicy;
-import dev.ironwright.invariants.internal.prove.ProofAttempt;
-import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.text.DocumentTextRenderer;
+import dev.ironwright.operations.generate.ExportSummary;
+import dev.ironwright.operations.prove.ExpectedProofVerdict;
+import dev.ironwright.operations.prove.LemmaPolicy;
+import dev.ironwright.operations.prove.ProofAttempt;
+import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.loader.Loaded;
 

@@ -28,7 +28,7 @@ import java.util.Optional;
 public final class ProtocolProof {
 
     private static final String OPTIONAL_CLASS_NAME =
-            "dev.ironwright.invariants.internal.prove.ProofAttempt";
+            "dev.ironwright.operations.prove.ProofAttempt";
 
     private final ProtocolClass protocol;
     private final Map<String, String> fixedBounds = new LinkedHashMap<>();

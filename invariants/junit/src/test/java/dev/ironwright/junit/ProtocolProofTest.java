@@ -131,7 +131,7 @@ class ProtocolProofTest {
 
         @Override
         protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            if (name.contains(".internal.prove.") || name.contains(".invariants.prover.")) {
+            if (name.contains(".operations.prove.") || name.contains(".invariants.prover.")) {
                 throw new ClassNotFoundException(name);
             }
             return name.startsWith("dev.ironwright.junit.")

@@ -5,8 +5,8 @@ import com.google.common.collect.ImmutableMap;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.WalkPlan;
 import dev.ironwright.explorer.WalkReport;
-import dev.ironwright.invariants.internal.simulate.SimulationOptions;
-import dev.ironwright.invariants.internal.simulate.SimulationRequest;
+import dev.ironwright.operations.simulate.SimulationOptions;
+import dev.ironwright.operations.simulate.SimulationRequest;
 import dev.ironwright.protocols.model.Instance;
 
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package dev.ironwright.launcher.grading;
 
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.internal.simulate.SimulationDocument;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.document.CounterexampleWriter;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.text.DocumentTextRenderer;
+import dev.ironwright.operations.simulate.SimulationDocument;
 import dev.ironwright.protocols.loader.Sources;
 
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import dev.ironwright.invariants.advice.ReductionAdvice;
 import dev.ironwright.invariants.advice.SearchOverride;
 import dev.ironwright.invariants.advice.StateCount;
 import dev.ironwright.invariants.advice.StateSpaceSizeReport;
-import dev.ironwright.invariants.internal.estimate.StateSpaceEstimation;
+import dev.ironwright.operations.estimate.StateSpaceEstimation;
 import dev.ironwright.protocols.model.Instance;
 
 import org.jspecify.annotations.Nullable;

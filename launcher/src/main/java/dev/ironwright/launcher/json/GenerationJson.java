@@ -2,11 +2,11 @@ package dev.ironwright.launcher.json;
 
 import com.google.gson.JsonObject;
 
-import dev.ironwright.invariants.internal.generate.CodeVerdict;
-import dev.ironwright.invariants.internal.generate.ComparisonCoverage;
-import dev.ironwright.invariants.internal.generate.GenerationResult;
-import dev.ironwright.invariants.internal.generate.Verification;
 import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.operations.generate.CodeVerdict;
+import dev.ironwright.operations.generate.ComparisonCoverage;
+import dev.ironwright.operations.generate.GenerationResult;
+import dev.ironwright.operations.generate.Verification;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.generator.internal.equivalence.CodeProof;
 

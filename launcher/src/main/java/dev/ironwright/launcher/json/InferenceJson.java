@@ -4,7 +4,7 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
-import dev.ironwright.invariants.internal.induct.InferenceResult;
+import dev.ironwright.operations.induct.InferenceResult;
 import dev.ironwright.protocols.model.Mistake;
 
 import org.jspecify.annotations.Nullable;

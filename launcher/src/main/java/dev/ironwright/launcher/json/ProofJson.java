@@ -4,14 +4,14 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Report;
-import dev.ironwright.invariants.internal.prove.LivenessSection;
-import dev.ironwright.invariants.internal.prove.ProofCaveats;
-import dev.ironwright.invariants.internal.prove.ProofDocument;
-import dev.ironwright.invariants.internal.prove.ProofInference;
 import dev.ironwright.invariants.prover.OpenObligation;
 import dev.ironwright.invariants.prover.ProofFindings;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.validation.SolverCounterexample;
+import dev.ironwright.operations.prove.LivenessSection;
+import dev.ironwright.operations.prove.ProofCaveats;
+import dev.ironwright.operations.prove.ProofDocument;
+import dev.ironwright.operations.prove.ProofInference;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Mistake;

@@ -7,7 +7,7 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkPlan;
 import dev.ironwright.explorer.WalkReport;
 import dev.ironwright.invariants.StateClaims;
-import dev.ironwright.invariants.internal.simulate.SimulationDocument;
+import dev.ironwright.operations.simulate.SimulationDocument;
 import dev.ironwright.protocols.loader.Loaded;
 
 import org.jspecify.annotations.Nullable;

@@ -3,11 +3,11 @@ package dev.ironwright.launcher.text;
 import static dev.ironwright.invariants.report.TextFormat.formatCount;
 import static dev.ironwright.invariants.report.text.LineWrapper.wrap;
 
-import dev.ironwright.invariants.internal.check.LivenessDetails;
 import dev.ironwright.invariants.liveness.ProofChainHistory;
 import dev.ironwright.invariants.liveness.ProofChainPosition;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.text.AnsiStyle;
+import dev.ironwright.operations.check.LivenessDetails;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;

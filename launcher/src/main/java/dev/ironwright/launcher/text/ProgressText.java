@@ -5,10 +5,10 @@ import static dev.ironwright.invariants.report.TextFormat.formatCount;
 import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.Forecast;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.invariants.internal.check.SymmetryHint;
-import dev.ironwright.invariants.internal.estimate.EstimateDocument;
 import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.launcher.console.ProgressLine;
+import dev.ironwright.operations.check.SymmetryHint;
+import dev.ironwright.operations.estimate.EstimateDocument;
 
 import java.time.Duration;
 import java.util.ArrayList;

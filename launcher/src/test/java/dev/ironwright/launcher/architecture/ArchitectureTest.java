@@ -42,10 +42,19 @@ class ArchitectureTest {
         PROTOCOLS("protocols", RUNTIME),
         EXPLORER("explorer", PROTOCOLS),
         INVARIANTS("invariants", PROTOCOLS, EXPLORER),
-        JUNIT("invariants/junit", PROTOCOLS, EXPLORER, INVARIANTS),
+        OPERATIONS("invariants/operations", PROTOCOLS, EXPLORER, INVARIANTS),
+        JUNIT("invariants/junit", PROTOCOLS, EXPLORER, INVARIANTS, OPERATIONS),
         SAMPLES("samples", PROTOCOLS, INVARIANTS),
-        WORKBENCH("workbench-ui", RUNTIME, PROTOCOLS, EXPLORER, INVARIANTS),
-        LAUNCHER("launcher", RUNTIME, PROTOCOLS, EXPLORER, INVARIANTS, SAMPLES, WORKBENCH);
+        WORKBENCH("workbench-ui", RUNTIME, PROTOCOLS, EXPLORER, INVARIANTS, OPERATIONS),
+        LAUNCHER(
+                "launcher",
+                RUNTIME,
+                PROTOCOLS,
+                EXPLORER,
+                INVARIANTS,
+                OPERATIONS,
+                SAMPLES,
+                WORKBENCH);
 
         private final Path folder;
         private final ImmutableSet<Part> mayUse;
@@ -200,7 +209,7 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
-                        "dev.ironwright.invariants.internal.prove..",
+                        "dev.ironwright.operations.prove..",
                         "dev.ironwright.invariants.prover..",
                         "dev.ironwright.invariants.induction..")
                 .because("tests that only check models must not need the solvers")

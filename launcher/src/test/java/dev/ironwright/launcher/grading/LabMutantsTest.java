@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.internal.check.ModelCheck;
+import dev.ironwright.operations.check.ModelCheck;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.mutator.Mutant;
 import dev.ironwright.protocols.mutator.Mutator;

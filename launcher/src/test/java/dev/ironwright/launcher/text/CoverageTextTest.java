@@ -7,10 +7,10 @@ import dev.ironwright.explorer.Coverage.ActionCoverage;
 import dev.ironwright.explorer.Coverage.ClaimCoverage;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.internal.check.CheckDocument;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.text.AnsiStyle;
+import dev.ironwright.operations.check.CheckDocument;
 import dev.ironwright.protocols.loader.Loader;
 
 import org.junit.jupiter.api.Test;

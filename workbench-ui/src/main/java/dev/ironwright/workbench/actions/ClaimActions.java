@@ -2,10 +2,10 @@ package dev.ironwright.workbench.actions;
 
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
-import dev.ironwright.invariants.internal.induct.LemmaInserter;
-import dev.ironwright.invariants.internal.prove.ProofAttempt;
-import dev.ironwright.invariants.internal.prove.SavedLemmas;
 import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.operations.induct.LemmaInserter;
+import dev.ironwright.operations.prove.ProofAttempt;
+import dev.ironwright.operations.prove.SavedLemmas;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.internal.Shell;
 import dev.ironwright.protocols.loader.Loaded;

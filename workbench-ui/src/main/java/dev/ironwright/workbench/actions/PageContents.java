@@ -1,10 +1,10 @@
 package dev.ironwright.workbench.actions;
 
-import dev.ironwright.invariants.internal.status.ClaimVerdict;
-import dev.ironwright.invariants.internal.summary.SummaryBuilder;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.document.ModelSummary;
+import dev.ironwright.operations.status.ClaimVerdict;
+import dev.ironwright.operations.summary.SummaryBuilder;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.workbench.claims.SearchEvidence;

@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.actions;
 
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.internal.generate.CodeGeneration;
+import dev.ironwright.operations.generate.CodeGeneration;
 import dev.ironwright.workbench.platform.DefaultFolders;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.sampling.BackgroundAnalyses;

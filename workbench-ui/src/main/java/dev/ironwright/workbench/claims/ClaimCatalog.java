@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.prover.ProofOutline;
 import dev.ironwright.invariants.report.ClaimKind;
+import dev.ironwright.operations.prove.ProofAttempt;
 import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;

@@ -3,9 +3,9 @@ package dev.ironwright.workbench.claims;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 
-import dev.ironwright.invariants.internal.status.ClaimEvidence;
-import dev.ironwright.invariants.internal.status.ClaimStatus;
-import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.operations.status.ClaimEvidence;
+import dev.ironwright.operations.status.ClaimStatus;
+import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.protocols.Values;
 
 import java.util.HashMap;

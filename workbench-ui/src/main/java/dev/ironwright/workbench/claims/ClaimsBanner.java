@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.workbench.run.Banner;
 

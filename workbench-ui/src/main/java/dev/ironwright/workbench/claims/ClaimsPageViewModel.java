@@ -1,10 +1,10 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.internal.status.ClaimEvidence;
-import dev.ironwright.invariants.internal.status.ClaimStatus;
-import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.operations.status.ClaimEvidence;
+import dev.ironwright.operations.status.ClaimStatus;
+import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Span;

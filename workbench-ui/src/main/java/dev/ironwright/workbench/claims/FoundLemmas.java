@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.internal.induct.LemmaInserter;
-import dev.ironwright.invariants.internal.prove.LemmaSearchSection;
-import dev.ironwright.invariants.internal.prove.ProofDocument;
-import dev.ironwright.invariants.internal.prove.ProofInference;
+import dev.ironwright.operations.induct.LemmaInserter;
+import dev.ironwright.operations.prove.LemmaSearchSection;
+import dev.ironwright.operations.prove.ProofDocument;
+import dev.ironwright.operations.prove.ProofInference;
 import dev.ironwright.protocols.loader.SourceFile;
 
 import java.util.ArrayList;

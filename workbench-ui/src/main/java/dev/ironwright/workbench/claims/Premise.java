@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.internal.prove.ContractsSection;
 import dev.ironwright.invariants.prover.ContractUse;
 import dev.ironwright.invariants.report.AssumptionText;
+import dev.ironwright.operations.prove.ContractsSection;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.ClaimType;
 

@@ -3,12 +3,12 @@ package dev.ironwright.workbench.claims;
 import com.google.common.base.Preconditions;
 import com.google.common.base.Splitter;
 
-import dev.ironwright.invariants.internal.induct.InductionCheck;
-import dev.ironwright.invariants.internal.prove.ProofAttempt;
-import dev.ironwright.invariants.internal.prove.SavedLemmas;
 import dev.ironwright.invariants.options.OptionValueParser;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.report.ClaimKind;
+import dev.ironwright.operations.induct.InductionCheck;
+import dev.ironwright.operations.prove.ProofAttempt;
+import dev.ironwright.operations.prove.SavedLemmas;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.ClaimType;

@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.internal.induct.LemmaInserter;
+import dev.ironwright.operations.induct.LemmaInserter;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.workbench.claims.ProofResult.Suggestion;
 import dev.ironwright.workbench.claims.ReportLine.Style;

@@ -1,17 +1,17 @@
 package dev.ironwright.workbench.claims;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.internal.induct.InductionCheck;
-import dev.ironwright.invariants.internal.induct.InferenceCheck;
-import dev.ironwright.invariants.internal.prove.LemmaPolicy;
-import dev.ironwright.invariants.internal.prove.OpenClaims;
-import dev.ironwright.invariants.internal.prove.ProofAttempt;
-import dev.ironwright.invariants.internal.prove.ProofDocument;
-import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.prover.ProofFindings;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.report.ClaimKind;
+import dev.ironwright.operations.induct.InductionCheck;
+import dev.ironwright.operations.induct.InferenceCheck;
+import dev.ironwright.operations.prove.LemmaPolicy;
+import dev.ironwright.operations.prove.OpenClaims;
+import dev.ironwright.operations.prove.ProofAttempt;
+import dev.ironwright.operations.prove.ProofDocument;
+import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.workbench.run.ConfiguredModel;
 

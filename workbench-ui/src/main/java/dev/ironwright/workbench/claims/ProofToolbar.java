@@ -2,7 +2,7 @@ package dev.ironwright.workbench.claims;
 
 import atlantafx.base.theme.Styles;
 
-import dev.ironwright.invariants.internal.prove.ProofAttempt;
+import dev.ironwright.operations.prove.ProofAttempt;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.Panes;

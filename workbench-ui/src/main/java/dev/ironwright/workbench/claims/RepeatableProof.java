@@ -3,8 +3,8 @@ package dev.ironwright.workbench.claims;
 import com.google.common.collect.Maps;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.workbench.run.ConfiguredModel;
 

@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.files;
 
-import dev.ironwright.invariants.internal.files.SafeFileWriter;
+import dev.ironwright.operations.files.SafeFileWriter;
 import dev.ironwright.workbench.questions.ConfirmationViewModel;
 import dev.ironwright.workbench.questions.ConfirmationViewModel.Confirmation;
 import dev.ironwright.workbench.questions.ConfirmationViewModel.DialogChoice;

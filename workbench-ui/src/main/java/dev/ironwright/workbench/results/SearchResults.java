@@ -1,10 +1,10 @@
 package dev.ironwright.workbench.results;
 
-import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.document.ReportDocument;
+import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.workbench.results.store.ResultStore;

@@ -2,9 +2,9 @@ package dev.ironwright.workbench.run;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.invariants.internal.check.SymmetryHint;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.liveness.Stall;
+import dev.ironwright.operations.check.SymmetryHint;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.workbench.run.RunState.Phase;
 import dev.ironwright.workbench.services.BackendServices;

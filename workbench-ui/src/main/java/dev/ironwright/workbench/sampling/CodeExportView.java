@@ -2,7 +2,7 @@ package dev.ironwright.workbench.sampling;
 
 import atlantafx.base.theme.Styles;
 
-import dev.ironwright.invariants.internal.generate.GenerationResult.WrittenProject;
+import dev.ironwright.operations.generate.GenerationResult.WrittenProject;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.CopyableTextField;
 import dev.ironwright.workbench.controls.Panes;

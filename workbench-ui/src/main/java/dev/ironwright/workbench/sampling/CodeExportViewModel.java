@@ -2,13 +2,13 @@ package dev.ironwright.workbench.sampling;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.invariants.internal.generate.CodeGeneration;
-import dev.ironwright.invariants.internal.generate.GenerationResult.WrittenProject;
-import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.document.ReportDocument;
+import dev.ironwright.operations.generate.CodeGeneration;
+import dev.ironwright.operations.generate.GenerationResult.WrittenProject;
+import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.generator.GenerationException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.workbench.claims.ReportLine;

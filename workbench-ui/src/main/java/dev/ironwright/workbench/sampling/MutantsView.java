@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.sampling;
 
-import dev.ironwright.invariants.internal.mutate.MutationDocument;
 import dev.ironwright.invariants.mutation.MutantOutcome;
 import dev.ironwright.invariants.mutation.MutantTrial;
+import dev.ironwright.operations.mutate.MutationDocument;
 import dev.ironwright.protocols.mutator.Mutant;
 import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.claims.ReportLine.Style;

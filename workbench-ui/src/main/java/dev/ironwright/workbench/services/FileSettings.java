@@ -3,7 +3,7 @@ package dev.ironwright.workbench.services;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 
-import dev.ironwright.invariants.internal.files.SafeFileWriter;
+import dev.ironwright.operations.files.SafeFileWriter;
 import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.internal.LineEndings;
 import dev.ironwright.protocols.loader.TextFile;

@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.source;
 
-import dev.ironwright.invariants.internal.files.SafeFileWriter;
+import dev.ironwright.operations.files.SafeFileWriter;
 import dev.ironwright.workbench.files.FileText;
 
 import java.io.IOException;

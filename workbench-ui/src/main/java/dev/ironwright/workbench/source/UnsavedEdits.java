@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.source;
 
-import dev.ironwright.invariants.internal.files.SafeFileWriter;
+import dev.ironwright.operations.files.SafeFileWriter;
 import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.workbench.files.FileText;
 

@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.start;
 
 import dev.ironwright.explorer.Step;
-import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.state.WindowState;
 

@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.state;
 
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.internal.status.ClaimEvidence;
+import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.workbench.bounds.SearchFormViewModel;

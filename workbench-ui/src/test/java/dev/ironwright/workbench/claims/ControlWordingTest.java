@@ -31,7 +31,7 @@ class ControlWordingTest {
 
     @Test
     void noMessageOfTheProverOrOfInductionNamesAnOptionOrACommand() throws IOException {
-        var operations = "operations/src/main/java/dev/ironwright/invariants/internal/";
+        var operations = "operations/src/main/java/dev/ironwright/operations/";
         var messages = new ArrayList<String>();
         for (var folder :
                 List.of(

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.invariants.internal.check.ModelCheck;
-import dev.ironwright.invariants.internal.simulate.SimulationOptions;
-import dev.ironwright.invariants.internal.simulate.SimulationRequest;
-import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.liveness.RandomSearchRun;
 import dev.ironwright.invariants.report.StallMarks;
+import dev.ironwright.operations.check.ModelCheck;
+import dev.ironwright.operations.simulate.SimulationOptions;
+import dev.ironwright.operations.simulate.SimulationRequest;
+import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.run.RunState;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.WalkPlan;
-import dev.ironwright.invariants.internal.simulate.SimulationOptions;
+import dev.ironwright.operations.simulate.SimulationOptions;
 import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.claims.ReportLine.Style;
 import dev.ironwright.workbench.fixtures.ManualExecutors;

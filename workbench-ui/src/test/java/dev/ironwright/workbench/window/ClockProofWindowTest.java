@@ -8,7 +8,7 @@ import static dev.ironwright.workbench.window.FailedProofWindowTest.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.workbench.services.Settings;
 import dev.ironwright.workbench.state.Page;

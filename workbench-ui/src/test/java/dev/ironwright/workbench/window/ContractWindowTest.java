@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.operations.status.ClaimVerdict;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.services.FileSettings;
 import dev.ironwright.workbench.state.Page;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.internal.generate.CodeGeneration;
-import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.operations.generate.CodeGeneration;
+import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.workbench.claims.ProofMethod;
 import dev.ironwright.workbench.claims.RepeatableProof;

@@ -3,7 +3,7 @@ package dev.ironwright.workbench.window;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.workbench.cluster.ClusterViewModel;
 import dev.ironwright.workbench.services.ServerCluster.ServerStatus;
 import dev.ironwright.workbench.state.Page;

@@ -3,7 +3,7 @@ package dev.ironwright.workbench.window;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.workbench.claims.ClaimRow;
 import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.run.RunState;

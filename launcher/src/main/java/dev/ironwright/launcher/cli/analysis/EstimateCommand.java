@@ -2,8 +2,6 @@ package dev.ironwright.launcher.cli.analysis;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.advice.ReductionAdvice;
-import dev.ironwright.invariants.internal.estimate.EstimateDocument;
-import dev.ironwright.invariants.internal.estimate.StateSpaceEstimation;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.CommandFailure;
@@ -19,6 +17,8 @@ import dev.ironwright.launcher.json.EstimateJson;
 import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.text.HeaderText;
 import dev.ironwright.launcher.text.ProgressText;
+import dev.ironwright.operations.estimate.EstimateDocument;
+import dev.ironwright.operations.estimate.StateSpaceEstimation;
 import dev.ironwright.protocols.model.MistakeException;
 
 import picocli.CommandLine.Model.CommandSpec;

@@ -2,8 +2,6 @@ package dev.ironwright.launcher.cli.analysis;
 
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
-import dev.ironwright.invariants.internal.induct.InductionCheck;
-import dev.ironwright.invariants.internal.induct.InferenceCheck;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.report.text.LineWrapper;
@@ -16,6 +14,8 @@ import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.text.HeaderText;
+import dev.ironwright.operations.induct.InductionCheck;
+import dev.ironwright.operations.induct.InferenceCheck;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 

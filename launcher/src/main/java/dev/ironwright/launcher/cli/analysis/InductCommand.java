@@ -2,7 +2,6 @@ package dev.ironwright.launcher.cli.analysis;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.induction.InductionReport;
-import dev.ironwright.invariants.internal.induct.InductionDocument;
 import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
@@ -16,6 +15,7 @@ import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.launcher.json.InductionJson;
 import dev.ironwright.launcher.json.Json;
+import dev.ironwright.operations.induct.InductionDocument;
 
 import picocli.CommandLine.Model.CommandSpec;
 

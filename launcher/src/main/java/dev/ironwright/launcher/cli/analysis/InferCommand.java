@@ -1,8 +1,6 @@
 package dev.ironwright.launcher.cli.analysis;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.internal.induct.InductionDocument;
-import dev.ironwright.invariants.internal.induct.InferenceDocument;
 import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
@@ -14,6 +12,8 @@ import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.launcher.json.InferenceJson;
 import dev.ironwright.launcher.json.Json;
+import dev.ironwright.operations.induct.InductionDocument;
+import dev.ironwright.operations.induct.InferenceDocument;
 
 import picocli.CommandLine.Model.CommandSpec;
 

@@ -1,11 +1,11 @@
 package dev.ironwright.launcher.cli.analysis;
 
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.internal.mutate.MutationTesting;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.operations.mutate.MutationTesting;
 import dev.ironwright.protocols.mutator.Kind;
 
 import java.util.Set;

@@ -1,8 +1,6 @@
 package dev.ironwright.launcher.cli.analysis;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.internal.mutate.MutationDocument;
-import dev.ironwright.invariants.internal.mutate.MutationTesting;
 import dev.ironwright.invariants.mutation.MutantTrial;
 import dev.ironwright.invariants.mutation.MutationReport;
 import dev.ironwright.invariants.report.text.DocumentTextRenderer;
@@ -18,6 +16,8 @@ import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.json.MutationJson;
 import dev.ironwright.launcher.text.HeaderText;
 import dev.ironwright.launcher.text.ProgressText;
+import dev.ironwright.operations.mutate.MutationDocument;
+import dev.ironwright.operations.mutate.MutationTesting;
 import dev.ironwright.protocols.mutator.Kind;
 
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,7 +1,5 @@
 package dev.ironwright.launcher.cli.analysis;
 
-import dev.ironwright.invariants.internal.prove.ProofDocument;
-import dev.ironwright.invariants.internal.summary.SummaryBuilder;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.report.diagram.FileFormat;
@@ -12,6 +10,8 @@ import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
+import dev.ironwright.operations.prove.ProofDocument;
+import dev.ironwright.operations.summary.SummaryBuilder;
 
 import picocli.CommandLine.Model.OptionSpec;
 

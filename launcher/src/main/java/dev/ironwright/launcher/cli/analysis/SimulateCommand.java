@@ -4,10 +4,6 @@ import com.google.common.collect.Comparators;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.internal.simulate.SimulationDocument;
-import dev.ironwright.invariants.internal.simulate.SimulationOptions;
-import dev.ironwright.invariants.internal.simulate.SimulationRequest;
-import dev.ironwright.invariants.internal.simulate.SimulationResult;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.report.ExpectedVerdict;
@@ -34,6 +30,10 @@ import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.json.SimulationJson;
 import dev.ironwright.launcher.text.HeaderText;
+import dev.ironwright.operations.simulate.SimulationDocument;
+import dev.ironwright.operations.simulate.SimulationOptions;
+import dev.ironwright.operations.simulate.SimulationRequest;
+import dev.ironwright.operations.simulate.SimulationResult;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;

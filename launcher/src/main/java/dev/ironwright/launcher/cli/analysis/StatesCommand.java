@@ -5,7 +5,6 @@ import com.google.common.base.Splitter;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.report.diagram.FileFormats;
 import dev.ironwright.invariants.report.machine.StateMachine;
@@ -25,6 +24,7 @@ import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.json.StateDiagramJson;
 import dev.ironwright.launcher.text.StateMachineText;
+import dev.ironwright.operations.check.ModelCheck;
 
 import picocli.CommandLine.Model.CommandSpec;
 

@@ -1,11 +1,5 @@
 package dev.ironwright.launcher.cli.analysis;
 
-import dev.ironwright.invariants.internal.prove.ContractsSection;
-import dev.ironwright.invariants.internal.prove.LemmaSearchSection;
-import dev.ironwright.invariants.internal.prove.LivenessSection;
-import dev.ironwright.invariants.internal.prove.ProofCaveats;
-import dev.ironwright.invariants.internal.prove.ProofDocument;
-import dev.ironwright.invariants.internal.prove.ProvedSection;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
@@ -13,6 +7,12 @@ import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.text.DocumentTextRenderer;
+import dev.ironwright.operations.prove.ContractsSection;
+import dev.ironwright.operations.prove.LemmaSearchSection;
+import dev.ironwright.operations.prove.LivenessSection;
+import dev.ironwright.operations.prove.ProofCaveats;
+import dev.ironwright.operations.prove.ProofDocument;
+import dev.ironwright.operations.prove.ProvedSection;
 import dev.ironwright.protocols.Values;
 
 import java.util.ArrayList;

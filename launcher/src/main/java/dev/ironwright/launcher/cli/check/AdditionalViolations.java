@@ -4,11 +4,11 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.internal.check.CheckDocument;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.trace.TraceDestination;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.ViolationJson;
+import dev.ironwright.operations.check.CheckDocument;
 
 import java.util.ArrayList;
 import java.util.List;

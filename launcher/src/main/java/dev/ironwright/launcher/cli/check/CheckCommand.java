@@ -4,8 +4,6 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.store.FingerprintSet;
-import dev.ironwright.invariants.internal.check.ModelCheck;
-import dev.ironwright.invariants.internal.check.SymmetryHint;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.ExpectedVerdict;
 import dev.ironwright.invariants.report.ModelDescriptions;
@@ -26,6 +24,8 @@ import dev.ironwright.launcher.cli.trace.StartState;
 import dev.ironwright.launcher.cli.trace.TraceDestination;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.text.ProgressText;
+import dev.ironwright.operations.check.ModelCheck;
+import dev.ironwright.operations.check.SymmetryHint;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;

@@ -2,7 +2,6 @@ package dev.ironwright.launcher.cli.check;
 
 import com.google.gson.JsonObject;
 
-import dev.ironwright.invariants.internal.check.CheckDocument;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
@@ -11,6 +10,7 @@ import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.CheckJson;
 import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.json.ObstacleJson;
+import dev.ironwright.operations.check.CheckDocument;
 
 import java.util.Optional;
 

@@ -2,7 +2,6 @@ package dev.ironwright.launcher.cli.check;
 
 import com.google.gson.JsonObject;
 
-import dev.ironwright.invariants.internal.check.CheckDocument;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.document.SourceWarnings;
 import dev.ironwright.launcher.cli.common.ExplainedReport;
@@ -12,6 +11,7 @@ import dev.ironwright.launcher.cli.trace.SearchTraces;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.text.CoverageText;
 import dev.ironwright.launcher.text.HeaderText;
+import dev.ironwright.operations.check.CheckDocument;
 
 import java.util.Optional;
 

@@ -4,7 +4,6 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.internal.check.CheckDocument;
 import dev.ironwright.invariants.liveness.LivenessClaimResult;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.liveness.LivenessVerdict;
@@ -23,6 +22,7 @@ import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.Json;
+import dev.ironwright.operations.check.CheckDocument;
 import dev.ironwright.protocols.model.ClaimType;
 
 import java.time.Duration;

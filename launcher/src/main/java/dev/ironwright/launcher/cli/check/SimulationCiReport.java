@@ -1,7 +1,6 @@
 package dev.ironwright.launcher.cli.check;
 
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.internal.simulate.SimulationDocument;
 import dev.ironwright.invariants.report.ExpectedVerdict;
 import dev.ironwright.launcher.ci.CheckSubject;
 import dev.ironwright.launcher.ci.CiFinding;
@@ -9,6 +8,7 @@ import dev.ironwright.launcher.ci.CiFinding.Outcome;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
+import dev.ironwright.operations.simulate.SimulationDocument;
 import dev.ironwright.protocols.model.ClaimType;
 
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package dev.ironwright.launcher.cli.common;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.internal.code.Correction;
 import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.document.TitledTrace;
@@ -11,6 +10,7 @@ import dev.ironwright.invariants.report.overview.TraceOverview;
 import dev.ironwright.invariants.report.text.ExplanationText;
 import dev.ironwright.invariants.report.text.OverviewText;
 import dev.ironwright.launcher.console.Console;
+import dev.ironwright.operations.code.Correction;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.history.Linearizable;
 import dev.ironwright.protocols.loader.Loaded;

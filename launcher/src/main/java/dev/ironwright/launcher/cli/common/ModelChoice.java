@@ -5,7 +5,6 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.itf.ItfWriter;
 import dev.ironwright.invariants.itf.TraceOrigin;
 import dev.ironwright.invariants.liveness.GoalObstacle;
@@ -15,6 +14,7 @@ import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.launcher.console.Console;
+import dev.ironwright.operations.prove.ProofAttempt;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;

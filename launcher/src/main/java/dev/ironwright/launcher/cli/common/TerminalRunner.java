@@ -1,7 +1,6 @@
 package dev.ironwright.launcher.cli.common;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.liveness.Stall;
 import dev.ironwright.invariants.report.document.StallWriter;
@@ -10,6 +9,7 @@ import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.launcher.console.ProgressLine;
 import dev.ironwright.launcher.text.ProgressText;
+import dev.ironwright.operations.check.ModelCheck;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.concurrent.CancellationException;

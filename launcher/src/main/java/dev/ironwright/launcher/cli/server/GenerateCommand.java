@@ -1,13 +1,6 @@
 package dev.ironwright.launcher.cli.server;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.internal.check.ModelCheck;
-import dev.ironwright.invariants.internal.generate.CodeGeneration;
-import dev.ironwright.invariants.internal.generate.GenerationResult;
-import dev.ironwright.invariants.internal.generate.Verification;
-import dev.ironwright.invariants.internal.prove.LemmaPolicy;
-import dev.ironwright.invariants.internal.prove.ProofAttempt;
-import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.prover.ProofRequest;
@@ -24,6 +17,13 @@ import dev.ironwright.launcher.json.GenerationJson;
 import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.text.HeaderText;
 import dev.ironwright.launcher.text.ProgressText;
+import dev.ironwright.operations.check.ModelCheck;
+import dev.ironwright.operations.generate.CodeGeneration;
+import dev.ironwright.operations.generate.GenerationResult;
+import dev.ironwright.operations.generate.Verification;
+import dev.ironwright.operations.prove.LemmaPolicy;
+import dev.ironwright.operations.prove.ProofAttempt;
+import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.parts.ExportNames;
 import dev.ironwright.protocols.internal.FileNames;

@@ -4,7 +4,6 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.internal.summary.SummaryBuilder;
 import dev.ironwright.invariants.intervention.ManualExecution;
 import dev.ironwright.invariants.itf.ItfFile;
 import dev.ironwright.invariants.itf.TraceNote;
@@ -28,6 +27,7 @@ import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
+import dev.ironwright.operations.summary.SummaryBuilder;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Instance;
 

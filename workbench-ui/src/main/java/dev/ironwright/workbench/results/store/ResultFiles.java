@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
 
-import dev.ironwright.invariants.internal.files.SafeFileWriter;
+import dev.ironwright.operations.files.SafeFileWriter;
 
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;

@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.trace.detail;
 
-import dev.ironwright.invariants.internal.code.Correction;
+import dev.ironwright.operations.code.Correction;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;

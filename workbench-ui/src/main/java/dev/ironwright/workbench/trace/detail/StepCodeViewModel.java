@@ -2,10 +2,10 @@ package dev.ironwright.workbench.trace.detail;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.internal.code.GeneratedImplementation.MethodStatus;
 import dev.ironwright.invariants.report.explain.ChangedLines;
 import dev.ironwright.invariants.report.explain.Explainer;
 import dev.ironwright.invariants.report.explain.MissingFairness;
+import dev.ironwright.operations.code.GeneratedImplementation.MethodStatus;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Span;

@@ -1,6 +1,0 @@
-/// The `check` and `liveness` operations. [ModelCheck] runs the model checker, and
-/// [CheckDocument] reports its result.
-@NullMarked
-package dev.ironwright.invariants.internal.check;
-
-import org.jspecify.annotations.NullMarked;

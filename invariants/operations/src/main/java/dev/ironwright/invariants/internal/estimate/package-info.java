@@ -1,6 +1,0 @@
-/// The `estimate` operation. [StateSpaceEstimation] predicts the size of a state space, and
-/// [EstimateDocument] reports it with advice on reducing it.
-@NullMarked
-package dev.ironwright.invariants.internal.estimate;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The `generate` workflow that both front ends share. Start at `Generation`.
-@NullMarked
-package dev.ironwright.invariants.internal.generate;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The status of each claim, which the Claims page, the banners and exports share.
-@NullMarked
-package dev.ironwright.invariants.internal.status;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,130 @@
+package dev.ironwright.operations.generate;
+
+import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.report.CheckWarnings;
+import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.invariants.report.document.SourceWarnings;
+import dev.ironwright.operations.prove.ProofDocument;
+import dev.ironwright.operations.status.ClaimEvidence;
+import dev.ironwright.operations.status.ClaimStatus;
+import dev.ironwright.operations.status.ClaimVerdict;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.loader.Diagnostic;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.model.ClaimType;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+
+/// The evidence against an exported model's claims that falls short of a counterexample.
+///
+/// @param claims the claims that the export lists
+record ClaimDoubts(
+        Loaded loaded, List<ClaimType> claims, LivenessReport search, ClaimEvidence evidence) {
+
+    /// A [Diagnostic] has no kind, so this warning is recognized by its text.
+    private static final String OMITTED_CLAIM = "the claim ";
+
+    ClaimStatus statusOf(ClaimType claim) {
+        var status =
+                evidence.statusOf(claim.name(), ClaimStatus.of(claim.name(), search))
+                        .withAssumptionsOf(claim);
+        return status.verdict().isSuccess() && isRefutedBySample(claim)
+                ? new ClaimStatus(ClaimVerdict.UNKNOWN, "", describeSample(claim.name()))
+                : status;
+    }
+
+    /// The prover's samples reorder packets, so they refute nothing about an ordered network.
+    private boolean isRefutedBySample(ClaimType claim) {
+        return evidence.falseInSamples().contains(claim.name())
+                && !search.report().instance().setup().network().ordered();
+    }
+
+    private static String describeSample(String claimName) {
+        return ("%1$s is false in a state that the prover sampled, ignoring constraints, fault"
+                        + " budgets and the order of packets. Run prove --property %1$s.")
+                .formatted(claimName);
+    }
+
+    /// Returns whether the loader warns of the claim, or of a mismatch in a helper or action.
+    boolean hasSourceWarning(ClaimType claim) {
+        return loaded.warnings().stream().anyMatch(it -> isIn(claim.record(), it))
+                || SourceWarnings.of(loaded).mismatches().stream().anyMatch(this::isOutsideClaims);
+    }
+
+    private boolean isOutsideClaims(Diagnostic warning) {
+        return claims.stream().noneMatch(it -> isIn(it.record(), warning));
+    }
+
+    private boolean isIn(Class<?> type, Diagnostic warning) {
+        return loaded.sources()
+                .locate(type)
+                .filter(span -> span.file().name().equals(warning.file()))
+                .filter(span ->
+                        span.firstLine() <= warning.line() && warning.line() <= span.lastLine())
+                .isPresent();
+    }
+
+    /// Returns a sentence for each finding that fails every requirement.
+    List<String> doubts() {
+        var sentences = new ArrayList<String>();
+        var vacuousNames = new ArrayList<String>();
+        for (var claim : claims) {
+            var status = statusOf(claim);
+            if (status.verdict() == ClaimVerdict.VACUOUS) {
+                vacuousNames.add(claim.name());
+            } else if (!status.verdict().isFailure() && isRefutedBySample(claim)) {
+                sentences.add(claim.name() + " is false in a state that the prover sampled.");
+            }
+        }
+        if (!vacuousNames.isEmpty()) {
+            sentences.add(
+                    TextFormat.joinWithAnd(vacuousNames)
+                            + (vacuousNames.size() == 1 ? " is" : " are")
+                            + " vacuous at the checked bounds.");
+        }
+        var suspectNames =
+                Values.map(Values.filter(claims, this::hasSourceWarning), ClaimType::name);
+        if (!suspectNames.isEmpty()) {
+            sentences.add(
+                    "A warning about the source code may affect "
+                            + TextFormat.joinWithAnd(suspectNames)
+                            + ".");
+        }
+        if (loaded.warnings().stream().anyMatch(it -> it.message().startsWith(OMITTED_CLAIM))) {
+            sentences.add("A claim is not part of the model; see the warnings.");
+        }
+        return sentences;
+    }
+
+    /// Returns the warnings of the loader and the proofs, and those of the search about claims.
+    List<String> warnings() {
+        var sentences =
+                new LinkedHashSet<String>(
+                        Values.map(SourceWarnings.of(loaded).texts(), it -> it + "."));
+        evidence.proofs().values().stream()
+                .map(it ->
+                        new ProofDocument(
+                                it.report(), loaded, it.search().flatMap(ProofDocument::inference)))
+                .distinct()
+                .flatMap(it -> it.summaryReport().warnings().stream())
+                .map(Sentence::text)
+                .sorted()
+                .forEach(sentences::add);
+        if (search.report().exploredAll()) {
+            CheckWarnings.includingExpected(search.report()).stream()
+                    .filter(it ->
+                            it.kind() != CheckWarnings.Kind.NOT_REACHED
+                                    && loaded.model().claim(it.subjectName()).isPresent())
+                    .map(it -> it.text() + ".")
+                    .filter(text -> sentences.stream().noneMatch(it -> it.endsWith(", " + text)))
+                    .forEach(sentences::add);
+        }
+        evidence.falseInSamples().stream()
+                .filter(name -> !evidence.violations().containsKey(name))
+                .forEach(name -> sentences.add(describeSample(name)));
+        return List.copyOf(sentences);
+    }
+}

@@ -1,0 +1,67 @@
+package dev.ironwright.operations.generate;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.operations.prove.LemmaPolicy;
+import dev.ironwright.operations.prove.ProofAttempt;
+import dev.ironwright.operations.prove.ProofDocument;
+import dev.ironwright.operations.status.ClaimEvidence;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.loader.Loaded;
+
+import java.util.function.Consumer;
+
+/// Attempts the proof that an export requests.
+record ExportProof(
+        Loaded model,
+        CodeGeneration.ClaimOptions options,
+        Control control,
+        Consumer<String> progress) {
+    ClaimEvidence attempt(ClaimEvidence evidence, GenerationDocument document) {
+        if (options.proof().isEmpty() || !evidence.failures().isEmpty() || control.stopped()) {
+            return evidence;
+        }
+        var request = options.proof().get();
+        boolean hasSafetyClaims = !ProofAttempt.safetyClaimNames(model.model()).isEmpty();
+        if (!hasSafetyClaims && !request.includesLiveness()) {
+            document.addNote(Sentence.caution("Not proved: ", "the model has no safety claims."));
+            return evidence;
+        }
+        var proof = prove(request, options.lemmaPolicy());
+        document.addProof(proof);
+        var result = evidence.withProof(request, proof);
+        if (request.includesLiveness()
+                && hasSafetyClaims
+                && !proof.proofReport().isProved()
+                && !proof.restsOnFoundLemmas()) {
+            // The safety claims may have a proof without the liveness claims.
+            var safety = request.withLiveness(false).withCounterexampleSearch(false);
+            boolean hasSearched = proof.inference().isPresent();
+            result =
+                    result.withProof(
+                            safety,
+                            prove(
+                                    safety,
+                                    hasSearched ? LemmaPolicy.DECLARED : options.lemmaPolicy()));
+        }
+        return withCounterexample(result, request.withLiveness(false));
+    }
+
+    /// Searches for a real violation of the claims that the prover saw false in a sample.
+    private ClaimEvidence withCounterexample(ClaimEvidence evidence, ProofRequest request) {
+        var names =
+                Values.filter(
+                        ProofAttempt.safetyClaimNames(model.model()),
+                        evidence.falseInSamples()::contains);
+        if (names.isEmpty() || !evidence.failures().isEmpty() || control.stopped()) {
+            return evidence;
+        }
+        var refutation = request.withProperties(names);
+        return evidence.withProof(refutation, prove(refutation, LemmaPolicy.DECLARED));
+    }
+
+    private ProofDocument prove(ProofRequest request, LemmaPolicy policy) {
+        return new ProofAttempt(model, request).runAndReport(policy, control, progress);
+    }
+}

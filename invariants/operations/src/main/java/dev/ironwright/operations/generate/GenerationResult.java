@@ -1,0 +1,130 @@
+package dev.ironwright.operations.generate;
+
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.invariants.report.document.DocumentBlock;
+import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.invariants.report.document.ReportDocument;
+import dev.ironwright.invariants.report.document.TitledTrace;
+import dev.ironwright.operations.status.ClaimEvidence;
+import dev.ironwright.protocols.generator.GeneratedFile;
+import dev.ironwright.protocols.generator.GeneratedProject;
+import dev.ironwright.protocols.generator.cells.Comparison;
+import dev.ironwright.protocols.generator.internal.ServerTrial;
+import dev.ironwright.protocols.internal.Shell;
+import dev.ironwright.protocols.model.Instance;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The outcome of code generation, with the report that both front ends display.
+///
+/// @param counterexample the trace of the model check's violation or error
+/// @param writtenProject the project in the output folder, if the status is `WRITTEN`
+/// @param verification the status of the claims, unless the check failed or was cancelled
+/// @param trial the trial of the servers, if the project has servers and matches the model
+/// @param evidence the earlier results, with those of this run
+/// @param upgrade what the servers will do with the earlier export's data and clients
+/// @param coverage the extent of the comparison, if the code matches the model
+/// @param refutation a replayed step on which edited code differs, found after its proof failed
+public record GenerationResult(
+        Status status,
+        ReportDocument document,
+        Optional<TitledTrace> counterexample,
+        Optional<WrittenProject> writtenProject,
+        Optional<Verification> verification,
+        Optional<ServerTrial> trial,
+        ClaimEvidence evidence,
+        List<String> upgrade,
+        Optional<ComparisonCoverage> coverage,
+        Optional<SampledDifference> sampledDifference,
+        Optional<Comparison.Difference> refutation) {
+
+    /// Returns the whole result in one sentence, which is the reason if nothing was written.
+    public String summary() {
+        var sentence =
+                status == Status.WRITTEN
+                        ? verification.orElseThrow().summary()
+                        : document.conclusion().getLast();
+        return sentence.toString();
+    }
+
+    /// A difference between the code and the model that only a sample showed.
+    ///
+    /// @param trace leads to the state with the difference, unless an initial state differs
+    public record SampledDifference(
+            Instance instance, Optional<Trace> trace, String step, String model, String code) {
+        /// Returns the bounds in the syntax of `--set`.
+        public Map<String, String> bounds() {
+            return SampleBounds.settingsOf(instance);
+        }
+
+        void addTo(DocumentBuilder out) {
+            var settings =
+                    bounds().isEmpty()
+                            ? ""
+                            : ", with " + ComparisonCoverage.formatSettings(bounds());
+            out.addText(
+                    Severity.BAD,
+                    1,
+                    "The code differs in a state that the check did not reach" + settings + ".");
+            trace.ifPresent(it -> {
+                var titled = new TitledTrace(it, "reached", "differs from its code", step);
+                out.add(
+                        new DocumentBlock.FullTrace(
+                                "A random walk to that state (%s)"
+                                        .formatted(TextFormat.formatCount(it.length(), "state")),
+                                instance,
+                                titled));
+                out.addGap();
+            });
+        }
+    }
+
+    /// A project on disk.
+    ///
+    /// @param filePaths the generated files, relative to the folder
+    /// @param nextCommands the shell commands that build the project and start a server
+    /// @param hostPaths the files with the classes of the roles
+    public record WrittenProject(
+            Path folder,
+            List<String> filePaths,
+            List<String> nextCommands,
+            List<String> hostPaths) {
+
+        static WrittenProject of(GeneratedProject project, Path folder) {
+            var commands =
+                    new ArrayList<>(
+                            List.of(Shell.current().changeDirectory(folder), "mvn package"));
+            project.file("README.md").stream()
+                    .flatMap(readme -> readme.text().lines())
+                    .filter(line -> line.startsWith("java -jar "))
+                    .limit(1)
+                    .forEach(commands::add);
+            return new WrittenProject(
+                    folder,
+                    project.files().stream().map(GeneratedFile::path).toList(),
+                    List.copyOf(commands),
+                    project.hosts().values().stream()
+                            .map(it -> "src/main/java/" + it.replace('.', '/') + ".java")
+                            .sorted()
+                            .toList());
+        }
+    }
+
+    /// How code generation ended. Files change only if the status is `WRITTEN`.
+    public enum Status {
+        WRITTEN,
+        DIFFERENT,
+        /// The claims or the code do not meet a requirement.
+        UNVERIFIED,
+        MODEL_FAILED,
+        /// A simulated server stopped, or one of its actions threw.
+        SERVERS_FAILED,
+        CANCELLED
+    }
+}

@@ -1,0 +1,79 @@
+package dev.ironwright.operations.generate;
+
+import static dev.ironwright.invariants.report.TextFormat.formatCount;
+
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.generator.GeneratedProject;
+import dev.ironwright.protocols.generator.KeptEdits;
+import dev.ironwright.protocols.generator.internal.merge.MissingMethod;
+import dev.ironwright.protocols.generator.parts.Readme;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Reports the kept code that lacks a change of the generated code. The comparison with the model
+/// may never reach the difference.
+record OutdatedEdits(KeptEdits edits) {
+
+    List<String> warnings() {
+        var warnings = new ArrayList<String>();
+        for (var name : edits.conflicts()) {
+            warnings.add(
+                    "your version of "
+                            + name
+                            + " conflicts with an upgrade, so it may lack a correction. Export to"
+                            + " another folder, and merge the new version into yours.");
+        }
+        for (var method : edits.missingMethods()) {
+            warnings.add(
+                    ("your version of %s lacks the generated method %s. Export to another"
+                                    + " folder, and merge the new version into yours.")
+                            .formatted(method.className(), method.signature()));
+        }
+        return warnings;
+    }
+
+    /// Returns the reasons why no requirement is met.
+    List<String> shortfalls() {
+        var shortfalls = new ArrayList<String>();
+        if (!edits.conflicts().isEmpty()) {
+            shortfalls.add(
+                    "An upgrade conflict is unresolved. Run once without --require, merge"
+                            + " the new version, and delete the \"Upgrade conflict\" comment.");
+        }
+        for (var method : missingBehaviour()) {
+            shortfalls.add(
+                    "%s lacks %s. Add it, or move the file away to have it regenerated."
+                            .formatted(method.className(), method.signature()));
+        }
+        return shortfalls;
+    }
+
+    /// Returns the sentences that qualify a successful comparison, each after a space.
+    String caveat() {
+        var text = "";
+        if (!edits.conflicts().isEmpty()) {
+            text +=
+                    " Other steps may differ, because of %s. After merging, delete each \"Upgrade conflict\" comment."
+                            .formatted(formatCount(edits.conflicts().size(), "upgrade conflict"));
+        }
+        if (!missingBehaviour().isEmpty()) {
+            text +=
+                    " Servers may behave differently, because the edited code lacks %s."
+                            .formatted(formatCount(missingBehaviour().size(), "generated method"));
+        }
+        return text;
+    }
+
+    /// Adds the warnings to the README, which describes the generated code.
+    GeneratedProject addTo(GeneratedProject project) {
+        var paragraphs = String.join("", Values.map(warnings(), "\n\n**Warning:** "::concat));
+        return project.withText(
+                "README.md",
+                text -> text.replace(Readme.AFTER_CHECKED, paragraphs + Readme.AFTER_CHECKED));
+    }
+
+    private List<MissingMethod> missingBehaviour() {
+        return Values.filter(edits.missingMethods(), MissingMethod::changesBehaviour);
+    }
+}

@@ -1,0 +1,267 @@
+package dev.ironwright.operations.generate;
+
+import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.prover.ContractUse;
+import dev.ironwright.invariants.prover.ProofReport;
+import dev.ironwright.invariants.report.ClaimKind;
+import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.operations.status.ClaimEvidence;
+import dev.ironwright.operations.status.ClaimStatus;
+import dev.ironwright.operations.status.ClaimVerdict;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.model.ClaimType;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// The record of what is known about an exported model, for its README and the JSON output.
+///
+/// @param theorem the proved claims that the model's `@Theorem` names
+/// @param contracts the contracts on which the proofs rest
+/// @param theoremSuffices whether a requirement needs no proof of the other claims
+/// @param failures the known violations and errors, including those at other bounds
+/// @param doubts the other findings that fail every requirement, such as vacuous claims
+/// @param warnings the warnings about the model's source code, claims and proofs
+/// @param uncheckedSettings the servers' settings that differ from those of the search
+/// @param searchLimits the constraints of the search, which servers ignore
+/// @param trusted the parts that are neither proved nor tested by this export
+public record Verification(
+        List<VerifiedClaim> claims,
+        List<String> theorem,
+        List<ContractUse> contracts,
+        boolean theoremSuffices,
+        List<String> failures,
+        List<String> doubts,
+        List<String> warnings,
+        List<String> uncheckedSettings,
+        List<String> searchLimits,
+        List<String> trusted,
+        CodeVerdict code) {
+
+    /// What remains of the assumption about overflow if servers undo the steps that overflow.
+    private static final String OVERFLOW_OUTSIDE_STEPS =
+            "A server undoes a step that overflows, so it is only assumed that no integer overflows"
+                    + " in a claim, a ghost or a library method.";
+
+    private static final List<String> ALWAYS_TRUSTED =
+            List.of(
+                    "that the claims state what you need",
+                    "the model checker",
+                    "the JDK and the libraries",
+                    "that synced data is durable");
+
+    /// A claim with its status.
+    ///
+    /// @param gap why the result does not cover the servers
+    /// @param condition the condition under which it covers them, if there is no gap
+    public record VerifiedClaim(
+            String name,
+            ClaimKind kind,
+            String comment,
+            ClaimStatus status,
+            Optional<String> gap,
+            Optional<String> condition) {
+
+        public VerifiedClaim {
+            assert gap.isPresent() ? condition.isEmpty() : status.verdict().isSuccess();
+        }
+
+        public boolean coversServers() {
+            return gap.isEmpty();
+        }
+
+        /// Returns the reason or the condition, as the end of a statement about coverage.
+        String qualification() {
+            return gap.map(": "::concat).or(() -> condition.map(", if "::concat)).orElse("");
+        }
+
+        boolean isProvable() {
+            return kind != ClaimKind.GOAL && !kind.isLiveness();
+        }
+    }
+
+    /// The results without which no project is written.
+    public enum Requirement {
+        NONE,
+        HOLDS,
+        PROVED_ASSUMING_CONTRACTS,
+        PROVED;
+
+        public boolean needsProof() {
+            return this == PROVED || this == PROVED_ASSUMING_CONTRACTS;
+        }
+    }
+
+    static Verification of(
+            Loaded loaded, LivenessReport search, ClaimEvidence evidence, ServerCoverage coverage) {
+        var claims = new ArrayList<VerifiedClaim>();
+        // The proofs may come from different compilations of the same sources.
+        var theoremByName = new LinkedHashMap<String, ClaimType>();
+        var contracts = new TreeMap<String, ContractUse>();
+        for (var proof : evidence.proofs().values()) {
+            proof.report().findings().contracts().forEach(it -> contracts.put(it.name(), it));
+            proof.report().findings().theorem().forEach(it -> theoremByName.put(it.name(), it));
+        }
+        var theorem = List.copyOf(theoremByName.values());
+        var proofOnlyClaims =
+                Values.filter(theorem, it -> loaded.model().claim(it.name()).isEmpty());
+        var listed =
+                Values.filter(
+                        Values.concat(proofOnlyClaims, loaded.model().claims()),
+                        it -> ClaimKind.of(it).canBeOmitted());
+        var doubts = new ClaimDoubts(loaded, listed, search, evidence);
+        for (var claim : listed) {
+            var status = withoutOverflowInSteps(claim, doubts.statusOf(claim), coverage);
+            var gap = gapOf(claim, status, doubts, coverage);
+            var proof = Optional.ofNullable(evidence.proofs().get(claim.name()));
+            var comment = loaded.sources().doc(claim.record()).orElse("").strip();
+            claims.add(
+                    new VerifiedClaim(
+                            claim.name(),
+                            ClaimKind.of(claim),
+                            comment,
+                            status,
+                            gap,
+                            gap.isEmpty() ? coverage.conditionOf(claim, proof) : Optional.empty()));
+        }
+        claims.sort(Comparator.comparing(VerifiedClaim::kind));
+        var trustedByProofs =
+                evidence.proofs().values().stream()
+                        .flatMap(it -> it.report().trustedParts().stream())
+                        .distinct()
+                        .toList();
+        var trusted = Values.concat(ALWAYS_TRUSTED, trustedByProofs);
+        return new Verification(
+                List.copyOf(claims),
+                Values.map(theorem, ClaimType::name),
+                List.copyOf(contracts.values()),
+                evidence.proofs().values().stream()
+                        .anyMatch(it -> it.report().findings().sufficesForExport()),
+                evidence.failures(),
+                doubts.doubts(),
+                doubts.warnings(),
+                coverage.uncheckedSettings(),
+                coverage.searchLimits(),
+                Values.concat(trusted, coverage.assumptions()),
+                coverage.code());
+    }
+
+    /// A step that is undone is not taken, which cannot violate a safety claim.
+    private static ClaimStatus withoutOverflowInSteps(
+            ClaimType claim, ClaimStatus status, ServerCoverage coverage) {
+        var kind = ClaimKind.of(claim);
+        if (kind.isLiveness()
+                || kind == ClaimKind.FINAL
+                || kind == ClaimKind.TIME_BOUND
+                || !coverage.code().isComplete()
+                || coverage.generated().server().isEmpty()) {
+            return status;
+        }
+        var explanation =
+                status.explanation().replace(ProofReport.NO_OVERFLOW, OVERFLOW_OUTSIDE_STEPS);
+        return new ClaimStatus(
+                status.verdict(),
+                status.scope(),
+                explanation,
+                status.contractCount(),
+                status.hasAssumptions());
+    }
+
+    /// Returns the parts for which there are tests, but no proofs.
+    public List<String> tested() {
+        return code.testedParts();
+    }
+
+    /// Returns the whole result in one sentence.
+    public Sentence summary() {
+        var listed = Values.filter(claims, it -> !it.status.equals(ClaimStatus.NOT_APPLICABLE));
+        boolean hasGap =
+                listed.stream()
+                        .anyMatch(it ->
+                                it.status.verdict().isProved()
+                                        && it.gap
+                                                .filter(gap ->
+                                                        !gap.equals(ClaimComparison.NO_SERVERS_GAP))
+                                                .isPresent());
+        var caveat =
+                (hasGap ? " (which does not cover the servers)" : "")
+                        + (doubts.isEmpty() && failures.isEmpty() ? "" : " (which is in doubt)");
+        return ExportSummary.of(
+                Values.map(
+                        listed,
+                        it -> new ExportSummary.Claim(it.name, it.kind, it.status.verdict())),
+                caveat,
+                code);
+    }
+
+    private static Optional<String> gapOf(
+            ClaimType claim, ClaimStatus status, ClaimDoubts doubts, ServerCoverage coverage) {
+        if (!status.verdict().isSuccess()) {
+            return Optional.of("its status is " + status.verdict().label());
+        }
+        if (doubts.hasSourceWarning(claim)) {
+            return Optional.of("a warning about the source code may affect this claim");
+        }
+        var evidence = doubts.evidence();
+        return evidence.modelError().isPresent()
+                ? Optional.of("the model's code has a known error")
+                : coverage.gapOf(claim, Optional.ofNullable(evidence.proofs().get(claim.name())));
+    }
+
+    private boolean mustBeProved(VerifiedClaim claim) {
+        return claim.isProvable() && (!theoremSuffices || theorem.contains(claim.name));
+    }
+
+    /// Returns the number of safety claims that are neither proved nor required to be.
+    long exemptClaimCount() {
+        return claims.stream()
+                .filter(it ->
+                        it.isProvable() && !mustBeProved(it) && !it.status.verdict().isProved())
+                .count();
+    }
+
+    /// Returns the reasons why the requirement is not met.
+    List<String> shortfalls(Requirement requirement) {
+        if (requirement == Requirement.NONE) {
+            return List.of();
+        }
+        if (!failures.isEmpty() || !doubts.isEmpty()) {
+            return Values.concat(failures, doubts);
+        }
+        var applicable = Values.filter(claims, it -> !it.status.equals(ClaimStatus.NOT_APPLICABLE));
+        boolean needsProof = requirement.needsProof();
+        if (applicable.stream()
+                .noneMatch(it -> mustBeProved(it) || (!needsProof && it.kind.isLiveness()))) {
+            return List.of("The model has no %sclaims.".formatted(needsProof ? "safety " : ""));
+        }
+        var reasons = new ArrayList<String>();
+        for (var claim : applicable) {
+            var verdict = claim.status.verdict();
+            if (needsProof && mustBeProved(claim)) {
+                if (!verdict.isProved()) {
+                    reasons.add(claim.name + " is not proved.");
+                } else if (verdict != ClaimVerdict.PROVED && requirement == Requirement.PROVED) {
+                    reasons.add(
+                            claim.name
+                                    + " rests on contracts that are only tested. To accept them,"
+                                    + " use --require proved-assuming-contracts.");
+                } else if (claim.gap.isPresent()
+                        && !claim.gap.get().equals(ClaimComparison.NO_SERVERS_GAP)) {
+                    reasons.add(
+                            claim.name
+                                    + " is not proved for the servers: "
+                                    + claim.gap.get()
+                                    + ".");
+                }
+            } else if (needsProof ? verdict.isFailure() : !verdict.isSuccess()) {
+                reasons.add(claim.name + ": " + claim.status.explanation());
+            }
+        }
+        return reasons;
+    }
+}

@@ -1,0 +1,102 @@
+package dev.ironwright.operations.prove;
+
+import dev.ironwright.invariants.options.OptionException;
+import dev.ironwright.invariants.prover.ProofOutcome;
+import dev.ironwright.invariants.prover.ProofReport;
+import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.invariants.report.TextFormat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// The value of `prove --expect`: a verdict and, optionally, the claim that must fail.
+public record ExpectedProofVerdict(String verdictLabel, Optional<String> failingClaimName) {
+
+    public static final List<String> VERDICT_LABELS =
+            List.of(
+                    "proved",
+                    ProofOutcome.Proved.CONDITIONAL_LABEL,
+                    "conditional",
+                    "violated",
+                    "broken-contract",
+                    "not-inductive",
+                    "unknown",
+                    "unsupported");
+
+    private static final Set<String> LABELS_WITH_CLAIM = Set.of("violated", "not-inductive");
+
+    /// Parses a verdict such as `proved` or `violated:Agreement`.
+    ///
+    /// @throws OptionException if the text is not a verdict
+    public static ExpectedProofVerdict parse(String text) {
+        var labelAndClaim = text.split(":", 2);
+        boolean namesClaim = labelAndClaim.length == 2;
+        if (!(namesClaim ? LABELS_WITH_CLAIM : VERDICT_LABELS).contains(labelAndClaim[0])) {
+            throw OptionException.invalidValue(
+                    "--expect",
+                    text,
+                    "proved, proved-assuming-contracts, conditional, violated[:CLAIM],"
+                            + " broken-contract, not-inductive[:CLAIM], unknown or unsupported");
+        }
+        return new ExpectedProofVerdict(
+                labelAndClaim[0], namesClaim ? Optional.of(labelAndClaim[1]) : Optional.empty());
+    }
+
+    /// Omits the part of a theorem that is declared to assume contracts, if `proved` is expected.
+    public ProofRequest restrict(ProofRequest request) {
+        return verdictLabel.equals("proved") ? request.withoutConditionalClaims() : request;
+    }
+
+    /// Returns false if a failure is expected, which a search for lemmas must not repair.
+    public boolean allowsLemmaSearch() {
+        return verdictLabel.equals("proved")
+                || verdictLabel.equals(ProofOutcome.Proved.CONDITIONAL_LABEL);
+    }
+
+    /// Returns the sentence that says why a report does not meet this expectation, if it does not.
+    /// A vacuous proof meets none.
+    public Optional<String> findMismatch(ProofReport report) {
+        if (!isMetBy(report.outcome())) {
+            return Optional.of(describeMismatch(report.outcome()));
+        }
+        var vacuous = ProofCaveats.vacuouslyProved(report);
+        return vacuous.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "Expected the verdict %s, but %s %s vacuous. Correct the claim, its assumptions or the default bounds."
+                                .formatted(
+                                        verdictLabel,
+                                        TextFormat.joinWithAnd(vacuous),
+                                        vacuous.size() == 1 ? "is" : "are"));
+    }
+
+    /// A proof without tested contracts also meets the expectation that allows them.
+    public boolean isMetBy(ProofOutcome outcome) {
+        if (verdictLabel.equals(ProofOutcome.Proved.CONDITIONAL_LABEL)) {
+            return outcome instanceof ProofOutcome.Proved;
+        }
+        return verdictLabel.equals(outcome.label())
+                && failingClaimName.map(failingClaimNames(outcome)::contains).orElse(true);
+    }
+
+    /// Returns the sentence that reports an outcome other than the expected one.
+    public String describeMismatch(ProofOutcome outcome) {
+        var failingNames = failingClaimNames(outcome);
+        return "Expected the verdict %s, but found %s."
+                .formatted(
+                        verdictLabel + failingClaimName.map(name -> ":" + name).orElse(""),
+                        outcome.label()
+                                + (failingNames.isEmpty()
+                                        ? ""
+                                        : ":" + String.join(",", failingNames)));
+    }
+
+    private static List<String> failingClaimNames(ProofOutcome outcome) {
+        return switch (outcome) {
+            case ProofOutcome.Violated it -> it.claimName().stream().toList();
+            case ProofOutcome.NotInductive it -> it.brokenClaimNames().stream().sorted().toList();
+            default -> List.of();
+        };
+    }
+}

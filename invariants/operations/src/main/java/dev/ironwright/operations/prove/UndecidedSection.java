@@ -1,0 +1,89 @@
+package dev.ironwright.operations.prove;
+
+import dev.ironwright.invariants.internal.advice.Advice;
+import dev.ironwright.invariants.prover.ContractUse;
+import dev.ironwright.invariants.prover.LemmaProof.DeadEnd;
+import dev.ironwright.invariants.prover.ProofFindings;
+import dev.ironwright.invariants.prover.ProofOutcome;
+import dev.ironwright.invariants.prover.ProofReport;
+import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.operations.induct.PacketOrder;
+import dev.ironwright.protocols.Values;
+
+import java.util.Optional;
+
+/// The part of a report that explains why there is neither a proof nor a counterexample.
+record UndecidedSection(ProofReport proofReport, ProofOutcome.Undecided undecided) {
+
+    void addTo(DocumentBuilder out, boolean isBrief) {
+        out.addItems(
+                "Contracts that are proved or tested",
+                Values.map(proofReport.findings().contracts(), ContractUse::name));
+
+        if (!undecided.searchedInstances().isEmpty()) {
+            var searchedBounds =
+                    undecided.searchedInstances().stream()
+                            .map(ProofDocument::formatBounds)
+                            .filter(bounds -> !bounds.isEmpty())
+                            .distinct()
+                            .toList();
+            out.addText(
+                    "Short searches found no counterexample"
+                            + (searchedBounds.isEmpty() ? "." : " at these bounds:"));
+            if (isBrief) {
+                out.addItems("", searchedBounds);
+            } else {
+                searchedBounds.forEach(out::addDetail);
+            }
+            var instance = undecided.searchedInstances().getFirst();
+            if (PacketOrder.isIgnoredIn(instance)) {
+                out.addText(PacketOrder.advice(instance));
+            }
+        }
+    }
+
+    private String furtherOpenClaims() {
+        var open =
+                Values.map(
+                        proofReport.findings().livenessFailures(),
+                        ProofFindings.LivenessFailure::claim);
+        return open.size() < 2 ? "" : ", nor " + TextFormat.joinWithAnd(Values.tail(open));
+    }
+
+    private String advice(Optional<DeadEnd> deadEnd) {
+        var failure = proofReport.findings().failures().getFirst();
+        if (deadEnd.isEmpty()) {
+            return OpenObligationsSection.adviceFor(failure);
+        }
+        // Without a confirmed counterexample, the cause may be a weak loop invariant.
+        boolean keepsAdvice = deadEnd.get() == DeadEnd.LOOP_INVARIANT && !failure.isConfirmed();
+        return (keepsAdvice ? OpenObligationsSection.adviceFor(failure) + " " : "")
+                + LemmaSearchSection.adviceAt(
+                        deadEnd.get(),
+                        undecided.searchedInstances().stream().anyMatch(PacketOrder::isIgnoredIn));
+    }
+
+    String describe(Optional<DeadEnd> deadEnd) {
+        return switch (undecided.cause()) {
+            case SOLVER ->
+                    "the solver could not prove %s%s. %s"
+                            .formatted(
+                                    undecided
+                                            .obligation()
+                                            .map(it -> "that " + it.description())
+                                            .orElse("the claims"),
+                                    furtherOpenClaims(),
+                                    proofReport
+                                            .findings()
+                                            .livenessFailure()
+                                            .map(ProofFindings.LivenessFailure::advice)
+                                            .orElseGet(() -> advice(deadEnd)));
+            case TIME_LIMIT ->
+                    "the time limit expired, so nothing was proved. "
+                            + Advice.INCREASE_TIME_LIMIT.text()
+                            + ".";
+            case CANCELLED -> "the proof was cancelled, so nothing was proved.";
+        };
+    }
+}

@@ -1,0 +1,5 @@
+/// The `prove` operation. [ProofAttempt] runs the prover, and [ProofDocument] reports the result.
+@NullMarked
+package dev.ironwright.operations.prove;
+
+import org.jspecify.annotations.NullMarked;

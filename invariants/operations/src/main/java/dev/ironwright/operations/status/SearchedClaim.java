@@ -1,0 +1,155 @@
+package dev.ironwright.operations.status;
+
+import dev.ironwright.explorer.Coverage.ClaimCoverage;
+import dev.ironwright.explorer.Edge;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.liveness.LivenessClaimResult;
+import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.liveness.LivenessVerdict;
+import dev.ironwright.invariants.report.ClaimKind;
+import dev.ironwright.invariants.report.SearchBounds;
+import dev.ironwright.invariants.report.VerdictSentence;
+import dev.ironwright.invariants.report.document.StallWriter;
+import dev.ironwright.operations.check.LivenessDetails;
+import dev.ironwright.protocols.Values;
+
+import java.util.Optional;
+
+/// Derives the status of one claim from a search that included it.
+public record SearchedClaim(String name, LivenessReport search) {
+
+    ClaimStatus status() {
+        var status = livenessResult().map(this::livenessStatus).orElseGet(this::safetyStatus);
+        return search.stalls().suspected().stream()
+                .filter(it ->
+                        it.claimName().equals(name) && status.verdict() == ClaimVerdict.UNKNOWN)
+                .findFirst()
+                .map(it ->
+                        statusOf(
+                                ClaimVerdict.UNKNOWN,
+                                status.explanation()
+                                        + " "
+                                        + StallWriter.observation(search.report().instance(), it)))
+                .orElse(status);
+    }
+
+    /// Returns the number of argument tuples for which the claim was evaluated.
+    public long evaluationCount() {
+        return livenessResult()
+                .map(it -> (long) it.bindingCount())
+                .orElseGet(() -> coverage().tuples());
+    }
+
+    private Optional<LivenessClaimResult> livenessResult() {
+        return search.claimResults().stream().filter(it -> it.claimName().equals(name)).findFirst();
+    }
+
+    private ClaimCoverage coverage() {
+        return search.report().coverage().claims().stream()
+                .filter(it -> it.claim().equals(name))
+                .findFirst()
+                .orElse(new ClaimCoverage(name, 0));
+    }
+
+    private ClaimStatus statusOf(ClaimVerdict verdict, String explanation) {
+        var note =
+                switch (verdict) {
+                    case HOLDS, VACUOUS, NOT_REACHED ->
+                            new VerdictSentence(search.report()).sampledSymmetryNote();
+                    case PROVED,
+                            PROVED_ASSUMING_CONTRACTS,
+                            REACHED,
+                            VIOLATED,
+                            BROKEN_CHAIN,
+                            UNKNOWN,
+                            NOT_CHECKED ->
+                            "";
+                };
+        return new ClaimStatus(
+                verdict, ClaimStatus.scopeOf(search.report().instance()), explanation + note);
+    }
+
+    private ClaimStatus livenessStatus(LivenessClaimResult result) {
+        var verdict =
+                switch (result.verdict()) {
+                    case LivenessVerdict.Holds _ ->
+                            result.warnings().isEmpty() ? ClaimVerdict.HOLDS : ClaimVerdict.VACUOUS;
+                    case LivenessVerdict.Violated _ -> ClaimVerdict.VIOLATED;
+                    case LivenessVerdict.BrokenProofChain _ -> ClaimVerdict.BROKEN_CHAIN;
+                    case LivenessVerdict.Undecided _ -> ClaimVerdict.UNKNOWN;
+                };
+        var text =
+                verdict == ClaimVerdict.VACUOUS
+                        ? name + " " + String.join("; ", result.warnings())
+                        : LivenessDetails.describeOutcome(search.report().instance(), result);
+        return statusOf(
+                verdict,
+                text + "." + new SearchBounds(search.report().instance()).describeAssumptions());
+    }
+
+    private ClaimStatus safetyStatus() {
+        var report = search.report();
+        if (report.goals().containsKey(name)) {
+            return statusOf(ClaimVerdict.REACHED, "This goal is reachable.");
+        }
+        boolean isViolated =
+                Values.prepend(report.verdict(), report.remarks().further()).stream()
+                        .anyMatch(it ->
+                                it instanceof Verdict.Violated violated
+                                        && violated.property().equals(name));
+        if (isViolated || search.violatedClaimNames().contains(name)) {
+            return statusOf(ClaimVerdict.VIOLATED, "The search found a counterexample.");
+        }
+        var kind = ClaimKind.of(report.instance().model(), name);
+        // A stopped search has liveness results only if its safety search was complete.
+        boolean isComplete = report.exploredAll() || !search.claimResults().isEmpty();
+        boolean isDecidable = kind.isVacuousIfUnevaluated() && kind != ClaimKind.GOAL;
+        return switch (report.verdict()) {
+            case Verdict.Unreached(var goals) when goals.contains(name) ->
+                    statusOf(ClaimVerdict.NOT_REACHED, "No reachable state satisfies this goal.");
+            case Verdict.HoldsWithin it ->
+                    isComplete && isDecidable
+                            ? completeSearchStatus()
+                            : statusOf(
+                                    ClaimVerdict.UNKNOWN,
+                                    "Undecided: "
+                                            + VerdictSentence.describeLimitCause(it.limit())
+                                            + ".");
+            case Verdict.Failed(var error, var _) ->
+                    statusOf(ClaimVerdict.UNKNOWN, error.what() + ".");
+            case Verdict.Violated _, Verdict.Deadlock _ ->
+                    statusOf(
+                            ClaimVerdict.UNKNOWN,
+                            "Undecided: another violation or a deadlock ended the search.");
+            case Verdict.Holds _, Verdict.Unreached _, Verdict.NotLive _, Verdict.BrokenLink _ ->
+                    isDecidable && report.exploredAll()
+                            ? completeSearchStatus()
+                            : statusOf(
+                                    ClaimVerdict.UNKNOWN, "The search did not decide this claim.");
+        };
+    }
+
+    /// Returns the status of a claim that an exhaustive search did not violate.
+    private ClaimStatus completeSearchStatus() {
+        var coverage = coverage();
+        if (coverage.tuples() == 0) {
+            return statusOf(
+                    ClaimVerdict.VACUOUS,
+                    "The claim was never evaluated: no explored state has values for its"
+                            + " parameters.");
+        }
+        var premiseCounts = coverage.premises().values();
+        if (!premiseCounts.isEmpty() && premiseCounts.stream().allMatch(count -> count == 0)) {
+            return statusOf(ClaimVerdict.VACUOUS, "None of the claim's premises is ever true.");
+        }
+        var constraints =
+                Values.map(search.report().remarks().edge().leftOut(), Edge.LeftOut::constraint);
+        var constraintText =
+                constraints.isEmpty()
+                        ? ""
+                        : " and constraints (" + String.join(", ", constraints) + ")";
+        return statusOf(
+                ClaimVerdict.HOLDS,
+                "No state within the bounds" + constraintText + " violates this claim.");
+    }
+}
