@@ -13,6 +13,7 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Instance.BoundAction;
+import dev.ironwright.protocols.model.StepRunner;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -320,12 +321,7 @@ final class LocalGraphBuilder {
             throw new EvaluationLimitException(
                     "the hosts have too many states for dependency analysis");
         }
-        return switch (evaluateAction(action, state, hostStep, hostIndex)) {
-            case Outcome.Skip<?> _ -> List.of();
-            case Outcome.Stay<?> _ -> List.of(Outcome.to(state));
-            case Outcome.Move<?> transition -> List.of(transition);
-            case Outcome.OneOf<?>(var transitions) -> transitions;
-        };
+        return StepRunner.movesOf(evaluateAction(action, state, hostStep, hostIndex), state);
     }
 
     private Outcome<?> evaluateAction(

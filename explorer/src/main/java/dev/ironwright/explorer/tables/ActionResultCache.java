@@ -8,6 +8,7 @@ import dev.ironwright.explorer.rows.Event;
 import dev.ironwright.explorer.rows.LocalCell;
 import dev.ironwright.explorer.rows.LocalCell.LocalMove;
 import dev.ironwright.explorer.steps.ModelInvoker;
+import dev.ironwright.explorer.steps.SingleSteps;
 import dev.ironwright.explorer.steps.StepErrors;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Message;
@@ -295,10 +296,7 @@ final class ActionResultCache {
 
     Step stepOf(int host, BoundAction action, @Nullable Packet<?> received, Outcome.Move<?> move) {
         var hostId = transitionTables.hostId(host);
-        var sentPackets = new ArrayList<Packet<?>>(move.sent().size());
-        for (var send : move.sent()) {
-            sentPackets.add(new Packet<>(hostId, send.to(), send.message()));
-        }
+        var sentPackets = SingleSteps.packetsOf(hostId, move);
         return new Step.Taken(hostId, action.action(), Optional.ofNullable(received), sentPackets);
     }
 

@@ -14,6 +14,7 @@ import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Instance.BoundAction;
+import dev.ironwright.protocols.model.StepRunner;
 
 import org.jspecify.annotations.Nullable;
 
@@ -132,7 +133,7 @@ public final class DeferredSteps {
                     tables.invoker()
                             .applyStepConstraints(
                                     action.action(), state, input, tables.local(host), answer);
-            var moves = StepEvaluation.movesOf(outcome, state);
+            var moves = StepRunner.movesOf(outcome, state);
             var result = Arrays.copyOf(earlier, earlier.length + moves.size());
             var received = input instanceof Packet<?> packet ? packet : null;
             synchronized (tables) {

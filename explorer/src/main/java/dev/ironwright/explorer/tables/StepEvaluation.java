@@ -7,6 +7,7 @@ import dev.ironwright.protocols.Outcome.Move;
 import dev.ironwright.protocols.model.Instance.BoundAction;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.protocols.model.StepRunner;
 
 import org.jspecify.annotations.Nullable;
 
@@ -72,22 +73,13 @@ final class StepEvaluation {
         var outcome = invoker.applyStepConstraints(action.action(), state, input, context, answer);
         var moves = new ArrayList<PreparedMove>();
         try {
-            for (var move : movesOf(outcome, state)) {
+            for (var move : StepRunner.movesOf(outcome, state)) {
                 moves.add(prepare(action, move));
             }
         } catch (MistakeException e) {
             throw withStepSite(e, action);
         }
         return new Result(action, input, answer, outcome, moves);
-    }
-
-    static List<? extends Move<?>> movesOf(Outcome<?> outcome, Object state) {
-        return switch (outcome) {
-            case Outcome.Skip<?> _ -> List.of();
-            case Outcome.Stay<?> _ -> List.of(Outcome.to(state));
-            case Move<?> move -> List.of(move);
-            case Outcome.OneOf<?>(var moves) -> moves;
-        };
     }
 
     @SuppressWarnings("ReferenceEquality")

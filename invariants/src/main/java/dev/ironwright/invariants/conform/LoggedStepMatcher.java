@@ -19,6 +19,7 @@ import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Records;
+import dev.ironwright.protocols.model.StepRunner;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -319,13 +320,7 @@ final class LoggedStepMatcher {
             reject(name, "the logged action fails in the model: " + e);
             return;
         }
-        List<? extends Outcome.Move<?>> moves =
-                switch (outcome) {
-                    case Outcome.Skip<?> _ -> List.of();
-                    case Outcome.Stay<?> _ -> List.of(Outcome.to(hostState));
-                    case Outcome.Move<?> move -> List.of(move);
-                    case Outcome.OneOf<?>(var alternatives) -> alternatives;
-                };
+        var moves = StepRunner.movesOf(outcome, hostState);
         if (moves.isEmpty()) {
             rejectStep(
                     new Candidate.Take(

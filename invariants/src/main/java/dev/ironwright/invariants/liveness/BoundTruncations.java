@@ -186,20 +186,13 @@ final class BoundTruncations {
     private List<? extends Outcome.Move<?>> allowedOutcomes(
             StepRunner runner, LocalCell actionResult, Action<?> action, Outcome<?> outcome) {
         var hostContext = modelInstance.local(actionResult.key().host());
-        return switch (transitionTables
-                .invoker()
-                .applyStepConstraints(
-                        runner,
-                        action,
-                        actionResult.state(),
-                        actionResult.read(),
-                        hostContext,
-                        outcome)) {
-            case Outcome.Skip<?> _ -> List.of();
-            case Outcome.Stay<?> _ -> List.of(Outcome.to(actionResult.state()));
-            case Outcome.Move<?> actionOutcome -> List.of(actionOutcome);
-            case Outcome.OneOf<?>(var outcomes) -> outcomes;
-        };
+        var state = actionResult.state();
+        var allowed =
+                transitionTables
+                        .invoker()
+                        .applyStepConstraints(
+                                runner, action, state, actionResult.read(), hostContext, outcome);
+        return StepRunner.movesOf(allowed, state);
     }
 
     /// Returns true if the action's outcome may change the global state. The test is

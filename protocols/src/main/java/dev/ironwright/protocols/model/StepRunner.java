@@ -113,6 +113,17 @@ public final class StepRunner {
                 : ((ReadHosts) action).step(state, (Hosts) extraInput);
     }
 
+    /// Returns the moves of an outcome. Staying is a move, because it may consume a packet, and
+    /// ghost variables may observe it.
+    public static List<? extends Move<?>> movesOf(Outcome<?> outcome, Object state) {
+        return switch (outcome) {
+            case Outcome.Skip<?> _ -> List.of();
+            case Outcome.Stay<?> _ -> List.of(Outcome.to(state));
+            case Move<?> move -> List.of(move);
+            case Outcome.OneOf<?>(var moves) -> moves;
+        };
+    }
+
     /// Removes the transitions that violate a [StepConstraint] from an action's result.
     ///
     /// @throws MistakeException if a constraint throws

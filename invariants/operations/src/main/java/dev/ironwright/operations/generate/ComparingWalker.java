@@ -4,9 +4,9 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.internal.simulation.RandomSteps;
 import dev.ironwright.explorer.rows.LocalCell;
 import dev.ironwright.explorer.rows.Row;
-import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.InitialChoices;
 import dev.ironwright.explorer.tables.StateVectorCodec;
 import dev.ironwright.explorer.tables.Tables;
@@ -20,8 +20,6 @@ import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
 
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -58,9 +56,8 @@ final class ComparingWalker {
     private static final int SHORT_WALK = 40;
     private static final int LONG_WALK = 300;
 
-    private record Choice(Row row, int index) {}
-
     private final Tables tables;
+    private final RandomSteps randomSteps;
     private final Comparison comparison;
     private final BranchCoverage coverage;
     private final Control control;
@@ -80,6 +77,7 @@ final class ComparingWalker {
         random = new SplittableRandom(seed);
         budget = Math.min(MAX_WORK, MIN_WORK + WORK_PER_MEASURED_BRANCH * coverage.branchCount());
         tables = new Tables(instance, Optimizations.TABLES);
+        randomSteps = new RandomSteps(tables);
         comparison = Comparison.ofSamples(coverage.target(), instance);
         this.coverage = coverage;
         this.control = control;
@@ -153,16 +151,15 @@ final class ComparingWalker {
         steps.clear();
         states.add(start);
         var weights = new HashMap<Class<?>, Double>();
-        var buffer = new Row[tables.rowsAtMost()];
         do {
-            var rows = Arrays.asList(buffer).subList(0, tables.rowsOf(states.getLast(), buffer));
+            var rows = randomSteps.rowsOf(states.getLast());
             // Queues and histories grow with the length of the walk.
             work += 1 + (rows.size() + steps.size()) / ROWS_PER_UNIT;
             if (steps.size() % SHORT_WALK == 0) {
                 weights.clear();
             }
             rows.forEach(this::compareRow);
-            if (!mayContinue() || !takeStep(rows, weights)) {
+            if (!mayContinue() || !takeStep(weights)) {
                 return;
             }
         } while (steps.size() < length);
@@ -207,42 +204,35 @@ final class ComparingWalker {
         return count <= MAX_OUTCOMES;
     }
 
-    /// Changes the state, if possible. The kinds of steps get random weights for a while,
-    /// so that some periods have few timeouts or faults, and make progress.
-    private boolean takeStep(List<Row> rows, Map<Class<?>, Double> weights) {
-        var choicesByKind = new LinkedHashMap<Class<?>, List<Choice>>();
-        for (var row : rows) {
-            for (int i = 0; i < row.moving(); i++) {
-                var step = row.event(row.moving(i)).step();
-                Class<?> kind =
-                        step instanceof Step.Taken taken
-                                ? taken.action().getClass()
-                                : step.getClass();
-                weights.computeIfAbsent(kind, _ -> drawWeight(step));
-                choicesByKind
-                        .computeIfAbsent(kind, _ -> new ArrayList<>())
-                        .add(new Choice(row, row.moving(i)));
-            }
+    /// Changes the state, if possible.
+    private boolean takeStep(Map<Class<?>, Double> weights) {
+        var successor = randomSteps.take(states.getLast(), it -> choose(it, weights));
+        successor.ifPresent(it -> {
+            states.add(it.state());
+            steps.add(it.step());
+        });
+        return successor.isPresent();
+    }
+
+    /// The kinds of steps get random weights for a while, so that some periods have few timeouts
+    /// or faults, and make progress.
+    private int choose(List<Step> candidates, Map<Class<?>, Double> weights) {
+        var indexesByKind = new LinkedHashMap<Class<?>, List<Integer>>();
+        for (int i = 0; i < candidates.size(); i++) {
+            var step = candidates.get(i);
+            Class<?> kind =
+                    step instanceof Step.Taken taken ? taken.action().getClass() : step.getClass();
+            weights.computeIfAbsent(kind, _ -> drawWeight(step));
+            indexesByKind.computeIfAbsent(kind, _ -> new ArrayList<>()).add(i);
         }
         // The least of exponentially distributed delays is a weighted choice.
-        var choicesByDelay = new TreeMap<Double, List<Choice>>();
-        choicesByKind.forEach((kind, choices) ->
-                choicesByDelay.put(
+        var indexesByDelay = new TreeMap<Double, List<Integer>>();
+        indexesByKind.forEach((kind, indexes) ->
+                indexesByDelay.put(
                         random.nextExponential() / Objects.requireNonNull(weights.get(kind)),
-                        choices));
-        var successor = new Arrival(tables.width());
-        for (var choices : choicesByDelay.values()) {
-            Collections.shuffle(choices, random);
-            for (var choice : choices) {
-                tables.apply(states.getLast(), choice.row, choice.index, successor);
-                if (!Arrays.equals(successor.state(), states.getLast())) {
-                    states.add(successor.state().clone());
-                    steps.add(choice.row.event(choice.index).step());
-                    return true;
-                }
-            }
-        }
-        return false;
+                        indexes));
+        var indexes = indexesByDelay.firstEntry().getValue();
+        return indexes.get(random.nextInt(indexes.size()));
     }
 
     /// Deliveries are favoured, because a broadcast needs many of them.

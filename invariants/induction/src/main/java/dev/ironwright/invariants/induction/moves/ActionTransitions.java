@@ -286,14 +286,7 @@ final class ActionTransitions {
                             List.of(),
                             new DomainViolation(evaluation.failureDescription(), List.of())));
         }
-        List<? extends Outcome.Move<?>> outcomeMoves =
-                switch (evaluation.outcome().get()) {
-                    case Outcome.Skip<?> _ -> List.of();
-                    // A ghost may observe the step, and a packet may be consumed.
-                    case Outcome.Stay<?> _ -> List.of(Outcome.to(valueAt(factsBefore, 0)));
-                    case Outcome.Move<?> move -> List.of(move);
-                    case Outcome.OneOf<?>(var alternatives) -> alternatives;
-                };
+        var outcomeMoves = StepRunner.movesOf(evaluation.outcome().get(), valueAt(factsBefore, 0));
         return outcomeMoves.isEmpty()
                 ? List.of()
                 : outcomeMoves.stream()

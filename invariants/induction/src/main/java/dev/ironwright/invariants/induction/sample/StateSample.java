@@ -60,24 +60,31 @@ public final class StateSample implements FactTable {
         var weightsByKey = new HashMap<Object, Double>();
         var state = startState;
         for (int walkLength = 1; walkLength < MAX_WALK_LENGTH; walkLength++) {
-            var successors = successorsOf(state);
-            if (successors.isEmpty()) {
+            var next = walker.successor(state, steps -> choose(steps, weightsByKey, random));
+            recordFirstError(state);
+            if (next.isEmpty()) {
                 return walkLength;
             }
-            double totalWeight = 0;
-            for (var successor : successors) {
-                double weight = 1;
-                for (var weightKey : weightKeys(successor.incomingStep())) {
-                    weight *=
-                            weightsByKey.computeIfAbsent(
-                                    weightKey, _ -> Math.pow(12, random.nextDouble()));
-                }
-                totalWeight += weight;
-                state = random.nextDouble() * totalWeight <= weight ? successor : state;
-            }
+            state = next.get();
             addState(state);
         }
         return MAX_WALK_LENGTH;
+    }
+
+    private static int choose(
+            List<Step> steps, Map<Object, Double> weightsByKey, SplittableRandom random) {
+        Work.SAMPLED_SUCCESSOR.charge(steps.size());
+        int choice = 0;
+        double totalWeight = 0;
+        for (int i = 0; i < steps.size(); i++) {
+            double weight = 1;
+            for (var key : weightKeys(steps.get(i))) {
+                weight *= weightsByKey.computeIfAbsent(key, _ -> Math.pow(12, random.nextDouble()));
+            }
+            totalWeight += weight;
+            choice = random.nextDouble() * totalWeight <= weight ? i : choice;
+        }
+        return choice;
     }
 
     private static List<Object> weightKeys(Step step) {

@@ -4,7 +4,7 @@ import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.explorer.rows.Row;
+import dev.ironwright.explorer.internal.simulation.RandomSteps;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.StateVectorCodec;
@@ -16,6 +16,7 @@ import dev.ironwright.invariants.induction.formula.FactTable;
 import dev.ironwright.invariants.induction.formula.SecondCopy;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
@@ -23,7 +24,6 @@ import dev.ironwright.protocols.model.MistakeException;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,7 +37,7 @@ import java.util.function.Supplier;
 public final class StateWalker implements FactTable {
     private final Tables transitionTables;
     private final ClaimMonitor claims;
-    private final Row[] transitionRows;
+    private final RandomSteps steps;
     private final List<Object> facts = new ArrayList<>();
     private final Map<Object, Integer> idsByFact = new HashMap<>();
     private final Map<Long, int[]> factIdsBySlotValue = new HashMap<>();
@@ -69,7 +69,7 @@ public final class StateWalker implements FactTable {
     public StateWalker(Instance instance) {
         transitionTables = new Tables(instance);
         claims = new ClaimMonitor(transitionTables);
-        transitionRows = new Row[transitionTables.rowsAtMost()];
+        steps = new RandomSteps(transitionTables);
     }
 
     public List<StateNode> initialStates() {
@@ -84,32 +84,26 @@ public final class StateWalker implements FactTable {
     }
 
     private List<StateNode> expand(StateNode sourceState) {
-        var successors = new ArrayList<StateNode>();
-        int rowCount =
-                claims.admits(Arrival.at(sourceState.stateVector))
-                        ? transitionTables.rowsOf(sourceState.stateVector, transitionRows)
-                        : 0;
-        for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
-            for (int transitionIndex = 0;
-                    transitionIndex < transitionRows[rowIndex].size();
-                    transitionIndex++) {
-                var successor = new Arrival(transitionTables.width());
-                transitionTables.apply(
-                        sourceState.stateVector,
-                        transitionRows[rowIndex],
-                        transitionIndex,
-                        successor);
-                if (!Arrays.equals(successor.state(), sourceState.stateVector)) {
-                    successors.add(
-                            new StateNode(
-                                    successor.state(),
-                                    sourceState,
-                                    transitionRows[rowIndex].event(transitionIndex).step()));
-                }
-            }
+        if (isPruned(sourceState)) {
+            return List.of();
         }
+        var successors = steps.changesOf(sourceState.stateVector);
         Work.SAMPLED_SUCCESSOR.charge(successors.size());
-        return successors;
+        return Values.map(successors, it -> new StateNode(it.state(), sourceState, it.step()));
+    }
+
+    /// Returns the one of the [#successors] that a chooser selects.
+    Optional<StateNode> successor(StateNode sourceState, RandomSteps.Chooser chooser) {
+        return tryModelCode(() ->
+                        isPruned(sourceState)
+                                ? Optional.<RandomSteps.Successor>empty()
+                                : steps.take(sourceState.stateVector, chooser))
+                .flatMap(it -> it)
+                .map(it -> new StateNode(it.state(), sourceState, it.step()));
+    }
+
+    private boolean isPruned(StateNode state) {
+        return !claims.admits(Arrival.at(state.stateVector));
     }
 
     /// Returns whether a state violates an invariant of the instance.
@@ -227,15 +221,15 @@ public final class StateWalker implements FactTable {
     /// Returns the execution that led to a state.
     public Trace traceTo(StateNode lastState) {
         var stateDecoder = new StateVectorCodec(transitionTables);
-        var steps = new ArrayList<Trace.Transition>();
+        var transitions = new ArrayList<Trace.Transition>();
         var node = lastState;
         while (node.parent != null) {
-            steps.add(
+            transitions.add(
                     new Trace.Transition(
                             node.incomingStep(), stateDecoder.decode(node.stateVector)));
             node = node.parent;
         }
-        return new Trace(stateDecoder.decode(node.stateVector), steps.reversed());
+        return new Trace(stateDecoder.decode(node.stateVector), transitions.reversed());
     }
 
     @Override

@@ -247,7 +247,7 @@ final class CodeAnalysis {
     /// @param examples a state of each sampled size
     ModelHints hints(
             StateTable table,
-            RandomSteps steps,
+            StepSampler steps,
             List<State> examples,
             List<GuessedInvariant> guesses) {
         var hints =

@@ -60,10 +60,10 @@ final class Delays {
     }
 
     boolean holdsBack(Sort sort, Datum packet) {
-        long destination = packet.part(1).number();
+        long destination = StateTable.destinationOf(packet).number();
         int lot = (packet.hashCode() * 0x85EBCA6B ^ salt) * 0x9E3779B1 >>> 24;
         return lot < heldShares[sort.index() % heldShares.length]
-                || has(slowLinks, packet.part(0).number(), destination)
+                || has(slowLinks, StateTable.sourceOf(packet).number(), destination)
                 || has(slowInputs, destination, sort.index());
     }
 

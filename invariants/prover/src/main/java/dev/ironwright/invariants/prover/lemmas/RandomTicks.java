@@ -3,7 +3,6 @@ package dev.ironwright.invariants.prover.lemmas;
 import dev.ironwright.explorer.environment.ActionTicks;
 import dev.ironwright.invariants.induction.learner.Sort;
 import dev.ironwright.invariants.induction.learner.State;
-import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Instance.BoundAction;
@@ -29,9 +28,9 @@ record RandomTicks(StateTable table, SplittableRandom random, boolean limitsSkew
     }
 
     /// Returns a copy of an action that reads this tick.
-    static Action<?> withReading(BoundAction bound, int tick) {
+    static BoundAction withReading(BoundAction bound, int tick) {
         if (ActionTicks.requiredTickOf(bound) == ActionTicks.ANY_TICK) {
-            return bound.action();
+            return bound;
         }
         var components = Records.components(bound.type().record());
         var values = new Object[components.size()];
@@ -45,7 +44,7 @@ record RandomTicks(StateTable table, SplittableRandom random, boolean limitsSkew
             Object reading = component.getType() == Clock.class ? new Clock(tick) : tick;
             values[i] = isReading ? reading : Records.get(component, bound.action());
         }
-        return Records.construct(bound.type().record(), values);
+        return new BoundAction(bound.type(), Records.construct(bound.type().record(), values));
     }
 
     /// Returns the state after some ticks, or the same state if the skew forbids the chosen ones.

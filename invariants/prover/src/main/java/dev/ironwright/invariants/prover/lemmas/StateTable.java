@@ -91,7 +91,7 @@ final class StateTable {
 
     /// Returns a host with another state and the same clock.
     Datum withState(Datum host, Object newState) {
-        return withTick(data.of(new At<>((HostId) host.part(0).object(), newState)), tickOf(host));
+        return withTick(data.of(new At<>((HostId) idOf(host).object(), newState)), tickOf(host));
     }
 
     private Datum hostIn(GlobalState state, At<?> host) {
@@ -165,8 +165,24 @@ final class StateTable {
                         : Optional.empty());
     }
 
+    static Datum idOf(Datum host) {
+        return host.part(0);
+    }
+
+    static Datum sourceOf(Datum packet) {
+        return packet.part(0);
+    }
+
+    static Datum destinationOf(Datum packet) {
+        return packet.part(1);
+    }
+
+    static Datum messageOf(Datum packet) {
+        return packet.part(2);
+    }
+
     Sort sortOfPacket(Datum packet) {
-        return sortOf(packet.part(2).object().getClass());
+        return sortOf(messageOf(packet).object().getClass());
     }
 
     void send(Datum[][] members, Datum packet) {

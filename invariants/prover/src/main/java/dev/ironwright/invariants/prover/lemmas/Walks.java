@@ -4,7 +4,7 @@ import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.invariants.induction.learner.Datum;
 import dev.ironwright.invariants.induction.learner.State;
-import dev.ironwright.invariants.prover.lemmas.RandomSteps.CachedAction;
+import dev.ironwright.invariants.prover.lemmas.StepSampler.CachedAction;
 import dev.ironwright.invariants.prover.validation.ModelSizes.SizedInstance;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Instance;
@@ -35,7 +35,7 @@ final class Walks {
 
     private final StateTable table;
     private final SplittableRandom random;
-    private final RandomSteps steps;
+    private final StepSampler steps;
     private final RandomTicks ticks;
     private final List<State> samples = new ArrayList<>();
     private final Map<Datum, List<ActionGroup>> actionsByBounds = new HashMap<>();
@@ -44,14 +44,14 @@ final class Walks {
         ticks = new RandomTicks(table, random, limitsSkew);
         this.table = table;
         this.random = random;
-        steps = new RandomSteps(table, random);
+        steps = new StepSampler(table, random);
     }
 
     List<State> samples() {
         return samples;
     }
 
-    RandomSteps steps() {
+    StepSampler steps() {
         return steps;
     }
 
@@ -165,11 +165,8 @@ final class Walks {
             var next = state;
             for (int i = 0; next.equals(state) && i < earlyCount + 4; i++) {
                 if (i >= earlyCount || random.nextInt(3) > 0) {
-                    next =
-                            steps.step(
-                                    state,
-                                    i < earlyCount ? instances.get(i) : steps.any(instances),
-                                    delays);
+                    var action = i < earlyCount ? instances.get(i) : steps.any(instances);
+                    next = steps.step(state, action, delays).orElse(state);
                 }
             }
             return next;

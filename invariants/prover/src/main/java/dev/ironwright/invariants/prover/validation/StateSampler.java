@@ -5,8 +5,7 @@ import com.google.common.base.Suppliers;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.explorer.rows.Row;
-import dev.ironwright.explorer.tables.Arrival;
+import dev.ironwright.explorer.internal.simulation.RandomSteps;
 import dev.ironwright.explorer.tables.NoCrashOutcomeException;
 import dev.ironwright.explorer.tables.StateVectorCodec;
 import dev.ironwright.explorer.tables.Tables;
@@ -33,7 +32,6 @@ import dev.ironwright.protocols.model.Model;
 import dev.ironwright.protocols.model.StepLimit;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -78,7 +76,7 @@ final class StateSampler {
     private final Instance instance;
     private final Tables tables;
     private final StateVectorCodec codec;
-    private final Row[] rows;
+    private final RandomSteps steps;
     private final Map<String, StateClaims> evaluatorsByClaim = new HashMap<>();
     private final Random random = new Random(1);
     private final List<GlobalState> initialStates;
@@ -114,7 +112,7 @@ final class StateSampler {
         instance = relax(declaredInstance, keepsEnvironment);
         tables = new Tables(withClaims(List.of()));
         codec = new StateVectorCodec(tables);
-        rows = new Row[tables.rowsAtMost()];
+        steps = new RandomSteps(tables);
         initialStates = Values.map(tables.initial(), codec::decode);
         for (int i = 0; i < walkCount; i++) {
             walk(walkLength);
@@ -262,22 +260,24 @@ final class StateSampler {
     }
 
     private Optional<Transition> chooseChangeFrom(GlobalState state) {
-        var transitionsByName = new TreeMap<String, List<Transition>>();
         try {
-            for (var transition : transitionsOrThrow(codec.encode(state), false)) {
-                transitionsByName
-                        .computeIfAbsent(transition.stepName(), _ -> new ArrayList<>())
-                        .add(transition);
-            }
+            return steps.take(codec.encode(state), this::chooseByName).map(this::transitionTo);
         } catch (MistakeException e) {
             if (!SampledError.isOverflow(e.mistake().what())) {
                 requireStepFailure(e);
                 firstStepError = firstStepError.or(() -> Optional.of(e.mistake()));
             }
+            return Optional.empty();
         }
-        return transitionsByName.isEmpty()
-                ? Optional.empty()
-                : Optional.of(choose(choose(List.copyOf(transitionsByName.values()))));
+    }
+
+    private int chooseByName(List<Step> candidates) {
+        var indexesByName = new TreeMap<String, List<Integer>>();
+        for (int i = 0; i < candidates.size(); i++) {
+            var name = EnvironmentSteps.stepNameOf(candidates.get(i));
+            indexesByName.computeIfAbsent(name, _ -> new ArrayList<>()).add(i);
+        }
+        return choose(choose(List.copyOf(indexesByName.values())));
     }
 
     /// Returns an error of a step or a claim in a reached state, other than an overflow.
@@ -372,21 +372,15 @@ final class StateSampler {
     }
 
     private List<Transition> transitionsOrThrow(int[] stateVector, boolean includesSelfLoops) {
-        var transitions = new ArrayList<Transition>();
-        int rowCount = tables.rowsOf(stateVector, rows);
-        for (var row : Arrays.copyOf(rows, rowCount)) {
-            for (int i = 0; i < row.size(); i++) {
-                var arrival = new Arrival(tables.width());
-                tables.apply(stateVector, row, i, arrival);
-                if (includesSelfLoops || !Arrays.equals(arrival.state(), stateVector)) {
-                    var successor =
-                            Suppliers.memoize(
-                                    () -> withInitialEnvironment(codec.decode(arrival.state())));
-                    transitions.add(new Transition(row.event(i).step(), successor));
-                }
-            }
-        }
-        return transitions;
+        var successors =
+                includesSelfLoops ? steps.successorsOf(stateVector) : steps.changesOf(stateVector);
+        return Values.map(successors, this::transitionTo);
+    }
+
+    private Transition transitionTo(RandomSteps.Successor successor) {
+        return new Transition(
+                successor.step(),
+                Suppliers.memoize(() -> withInitialEnvironment(codec.decode(successor.state()))));
     }
 
     private static void rejectOverflow(MistakeException exception) {

@@ -135,12 +135,7 @@ public record StepInputs(Action<?> action, Object state, Object input, Local loc
     }
 
     private List<? extends Outcome.Move<?>> moves() {
-        return switch (evaluate()) {
-            case Outcome.Skip<?> _ -> List.of();
-            case Outcome.Stay<?> _ -> List.of(Outcome.to(state));
-            case Outcome.Move<?> move -> List.of(move);
-            case Outcome.OneOf<?> choice -> choice.moves();
-        };
+        return StepRunner.movesOf(evaluate(), state);
     }
 
     private boolean produces(
