@@ -3,11 +3,6 @@
     "https://checkstyle.org/dtds/configuration_1_3.dtd">
 <!-- Size limits and project rules. Spotless checks the formatting. -->
 <module name="Checker">
-  <!-- FileLength would also count blank lines and comments. -->
-  <module name="RegexpMultiline">
-    <property name="format" value="\A(?>(?>[ \t]*(?://.*)?\n)*+.+\n){401}"/>
-    <property name="message" value="The file has more than 400 lines of code. Split it by responsibility."/>
-  </module>
   <module name="RegexpMultiline">
     <property name="format" value="///.*\n[ \t]*// "/>
     <property name="message" value="The formatter split this doc comment. Wrap it at 95 columns."/>

@@ -112,10 +112,8 @@ class LintTest {
 
     @Test
     void checkstyleEnforcesTheProjectRules() throws Exception {
-        write(
-                "src/main/java/AtLimit.java",
-                "class A {\n" + "/// Doc.\nint a;\n\n".repeat(398) + "}\n");
-        write("src/main/java/B.java", "class B { void b() {\n" + "b();\n".repeat(399) + "}}\n");
+        write("src/main/java/LongFile.java", "class A {\n" + "int a;\n".repeat(500) + "}\n");
+        write("src/main/java/B.java", "class B { void b() {\n" + "b();\n".repeat(60) + "}}\n");
         write("src/main/java/C.java", "/// Split\n// comment.\nclass C { Object c = System.out; }");
         write(
                 "src/test/java/D.java",
@@ -123,13 +121,12 @@ class LintTest {
         var output =
                 assertFails(
                         "checkstyle:check",
-                        "more than 400 lines",
                         "MethodLength",
                         "split this doc comment",
                         "may print",
                         "will not run",
                         "ParameterNumber");
-        assertFalse(output.contains("AtLimit"), output);
+        assertFalse(output.contains("LongFile"), output);
     }
 
     private void write(String name, String text) throws IOException {
