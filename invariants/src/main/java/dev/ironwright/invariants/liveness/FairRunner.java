@@ -122,6 +122,7 @@ final class FairRunner {
                 key, _ -> enumerator.withKey(claim, key, LassoDecider::evaluatePredicates));
     }
 
+    /// Runs one period after another, until the tuples are met or the run has shown enough.
     Result run(int[] start, Task task, Kind kind) {
         var path = beginRun(start, task);
         var lastFalsePeriods = new LinkedHashMap<List<Object>, Integer>();
@@ -136,6 +137,8 @@ final class FairRunner {
             if (lastFalsePeriods.isEmpty()) {
                 return new Recovered();
             }
+            // The claim promises nothing for a run that breaks an assumption. A stopped run stays
+            // as it is, so it gets no time to settle.
             var falseAssumption =
                     hasStopped || period >= SETTLING_PERIODS
                             ? falseAssumptionIn(recent)
@@ -144,6 +147,7 @@ final class FairRunner {
                 return new Inconclusive(
                         "no fair run satisfied the assumption " + falseAssumption.get());
             }
+            // A short run that a limit has ended says nothing about the protocol.
             long work = scheduler.work() - workBefore;
             boolean isTooShort = period < Kind.SHORT.periodsPerHost * scheduler.scale();
             if (isTooShort && work > MAX_WORK) {
@@ -153,10 +157,10 @@ final class FairRunner {
                 return new Inconclusive(
                         "its fair runs stop at a step constraint or at the last tick");
             }
-            if (hasStopped
-                    || work > MAX_WORK
-                    || (period >= kind.periodsPerHost * scheduler.scale()
-                            && work >= kind.minWork)) {
+            // Otherwise, a run that cannot continue, or that has had its time, is a stall.
+            boolean isLongEnough =
+                    period >= kind.periodsPerHost * scheduler.scale() && work >= kind.minWork;
+            if (hasStopped || work > MAX_WORK || isLongEnough) {
                 return new Stalled(List.copyOf(lastFalsePeriods.keySet()), path, hasStopped);
             }
         }

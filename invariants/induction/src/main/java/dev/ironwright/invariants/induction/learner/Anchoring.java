@@ -12,7 +12,12 @@ import java.util.List;
 /// in rare states, or as hard to prove as agreement itself. One such lemma suffices: that about two
 /// proposals, one of which can still get a quorum.
 record Anchoring(Vocabulary vocabulary, ModelHints hints) {
-    private static final int PENALTY = 24;
+    /// More than two comparisons, so that an anchor is cheaper than going without one.
+    private static final int UNANCHORED_COST = 24;
+
+    /// With this, an anchor in an optional field costs about as much as none. Such a field usually
+    /// remembers a vote, which is better traced to the packet that it came from.
+    private static final int OPTIONAL_ANCHOR_COST = 16;
 
     List<Literal> applyTo(List<Literal> literals, Signature signature) {
         var first = signature.variables().getFirst().sort();
@@ -37,7 +42,10 @@ record Anchoring(Vocabulary vocabulary, ModelHints hints) {
                     condition.isLocal()
                             && !isEquation(condition)
                             && comparesData(condition.find(Atom.class).getFirst());
-            result.add(comparesData ? new Literal(condition, literal.cost() + PENALTY) : literal);
+            result.add(
+                    comparesData
+                            ? new Literal(condition, literal.cost() + UNANCHORED_COST)
+                            : literal);
             if (comparesData && literal.cost() < 2 * Literal.BASE_COST) {
                 for (var anchor :
                         Values.filter(
@@ -55,12 +63,9 @@ record Anchoring(Vocabulary vocabulary, ModelHints hints) {
         return result;
     }
 
-    /// A remembered vote is better traced to the packet that it came from.
     private static int costOf(Literal anchor) {
-        return anchor.cost()
-                + (((Atom) anchor.condition()).predicate().guards().isEmpty()
-                        ? 0
-                        : PENALTY * 2 / 3);
+        boolean isGuarded = !((Atom) anchor.condition()).predicate().guards().isEmpty();
+        return anchor.cost() + (isGuarded ? OPTIONAL_ANCHOR_COST : 0);
     }
 
     private boolean isBallot(Expression term) {

@@ -16,11 +16,17 @@ import java.util.function.Predicate;
 /// Sets aside the lemmas whose obligations need many costly ones. Such a lemma is usually false in
 /// a state that no walk has found. It returns, with more patience, if nothing cheaper replaces it.
 final class Backtracking {
-    /// A lemma that costs more than this counts against the one that needs it.
+    /// A lemma that costs more than this counts against the one that needs it. A comparison costs
+    /// 10, so this admits three of them, which most true lemmas need.
     static final int ORDINARY_COST = 34;
 
+    /// The excess cost that a lemma's premises may add up to: about two more ordinary lemmas. It
+    /// grows with the square of the lemma's returns, so that a necessary lemma finally stays.
     private static final int PATIENCE = 70;
-    private static final int PENALTY = 15;
+
+    /// Each retreat makes a lemma costlier by more than a comparison, so that a rival with one more
+    /// comparison is tried first.
+    private static final int RETREAT_COST = 15;
 
     private final Map<Lemma, Integer> efforts = new HashMap<>();
     private final Map<Lemma, Integer> retreatCounts = new HashMap<>();
@@ -44,7 +50,7 @@ final class Backtracking {
     }
 
     private int costOf(Lemma lemma) {
-        return lemma.cost() + PENALTY * retreatCounts.getOrDefault(lemma, 0);
+        return lemma.cost() + RETREAT_COST * retreatCounts.getOrDefault(lemma, 0);
     }
 
     /// Takes the cheapest lemma out of the reserve that excludes a state, unless a rival is cheaper.

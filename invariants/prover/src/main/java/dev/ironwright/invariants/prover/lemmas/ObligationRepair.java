@@ -30,7 +30,7 @@ public record ObligationRepair(
         boolean hasChanged = false;
         for (var obligation : proof.obligationsOf(open)) {
             boolean isCurrent =
-                    obligation.passedCount > 0
+                    obligation.passedCount() > 0
                             && ProofGraph.obligationsOf(search.graph().needed())
                                     .anyMatch(obligation::equals);
             hasChanged |=
@@ -40,8 +40,7 @@ public record ObligationRepair(
                                     && (breakChains(obligation)
                                             || changePremises(obligation)
                                             || avoid(obligation));
-            obligation.isRepaired = true;
-            obligation.keepsPremises = true;
+            obligation.markRepaired();
         }
         return hasChanged;
     }
@@ -69,7 +68,7 @@ public record ObligationRepair(
             var query =
                     Terms.and(
                             Values.append(
-                                    formulasOf(obligation, obligation.premises),
+                                    formulasOf(obligation, obligation.premises()),
                                     obligation.violation()));
             finder.visitSmallModel(
                     query,
@@ -80,8 +79,8 @@ public record ObligationRepair(
                                         : premiseAgainst(obligation, solution));
                         answers.getLast()
                                 .ifPresent(it ->
-                                        obligation.premises =
-                                                Values.append(obligation.premises, it));
+                                        obligation.exchangePremises(
+                                                Values.append(obligation.premises(), it)));
                     });
         }
         return !answers.isEmpty();
@@ -96,29 +95,28 @@ public record ObligationRepair(
     }
 
     private static boolean breakChains(Obligation obligation) {
-        if (obligation.isRepaired
-                || obligation.premises.stream().noneMatch(Node::canFormChain)
+        if (obligation.isRepaired()
+                || obligation.premises().stream().noneMatch(Node::canFormChain)
                 || obligation.node.counts()) {
             return false;
         }
-        obligation.avoidsChains = true;
-        obligation.premises = List.of();
-        obligation.passedCount = 0;
+        obligation.forbidChains();
+        obligation.reopenWith(List.of());
         return true;
     }
 
     /// Tries to add simple premises, and to replace each one that counts by some that do not.
     private boolean changePremises(Obligation obligation) {
-        if (obligation.isRepaired) {
+        if (obligation.isRepaired()) {
             return false;
         }
         var candidates =
                 search.graph().candidates().stream()
-                        .filter(it -> !it.counts() || obligation.premises.contains(it))
+                        .filter(it -> !it.counts() || obligation.premises().contains(it))
                         .sorted(Comparator.comparingInt(it -> it.burden))
                         .toList();
         var alternatives = new ArrayList<List<Node>>();
-        for (var premise : Values.filter(obligation.premises, Node::counts)) {
+        for (var premise : Values.filter(obligation.premises(), Node::counts)) {
             alternatives.addAll(
                     search.choice()
                             .replacementsFor(premise, List.of(obligation), candidates)
@@ -131,7 +129,7 @@ public record ObligationRepair(
                         search.graph().neededCandidates(),
                         node ->
                                 obligation.mayAssume(node)
-                                        && !obligation.premises.contains(node)
+                                        && !obligation.premises().contains(node)
                                         && node.lemma
                                                 .filter(it ->
                                                         it.variables().size() == 1
@@ -139,10 +137,10 @@ public record ObligationRepair(
                                                                         .isLocal())
                                                 .isPresent());
         if (!simple.isEmpty()) {
-            alternatives.addFirst(Values.concat(obligation.premises, simple));
+            alternatives.addFirst(Values.concat(obligation.premises(), simple));
         }
         var proved = alternatives.stream().filter(it -> isProved(obligation, it)).findFirst();
-        proved.ifPresent(it -> obligation.premises = it);
+        proved.ifPresent(obligation::exchangePremises);
         return proved.isPresent();
     }
 
@@ -168,10 +166,10 @@ public record ObligationRepair(
         var node = obligation.node;
         boolean isAtFault =
                 LemmaSearch.isImpliedBySearch(node)
-                        || node.lemma.isPresent() && (obligation.isRepaired || !node.counts());
+                        || node.lemma.isPresent() && (obligation.isRepaired() || !node.counts());
         var lemmas =
                 Values.filter(
-                        Values.prepend(node, obligation.premises), it -> it.lemma.isPresent());
+                        Values.prepend(node, obligation.premises()), it -> it.lemma.isPresent());
         var hardestWithoutCount =
                 lemmas.stream()
                         .filter(it -> !it.counts())

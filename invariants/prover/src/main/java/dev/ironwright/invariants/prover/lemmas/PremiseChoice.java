@@ -41,7 +41,7 @@ final class PremiseChoice {
     boolean isTooHard(Obligation obligation, int scopeIndex) {
         return scopeIndex == scopes.size() - 1
                 && (obligation.node.isGuess()
-                        || obligation.keepsPremises
+                        || obligation.keepsPremises()
                         || graph.candidates().stream().anyMatch(Node::counts));
     }
 
@@ -62,12 +62,11 @@ final class PremiseChoice {
                     && triedImplications.add(goal)
                     && goal.premises().stream().anyMatch(Node::counts)) {
                 var implication = goal.implication();
-                implication.avoidsChains = true;
+                implication.forbidChains();
                 searchIn(scopes.getFirst(), implication)
                         .among(List.of(), graph.neededCandidates())
                         .ifPresent(premises -> {
-                            implication.premises = premises;
-                            implication.passedCount = 1;
+                            implication.passScopeWith(premises);
                             goal.useOnly(implication);
                         });
             }
@@ -81,15 +80,15 @@ final class PremiseChoice {
                 Values.filter(graph.neededCandidates(), it -> it.lemma.isPresent()).reversed()) {
             var users =
                     ProofGraph.obligationsOf(graph.needed())
-                            .filter(it -> it.premises.contains(lemma))
+                            .filter(it -> it.premises().contains(lemma))
                             .toList();
-            if (users.stream().noneMatch(it -> it.keepsPremises)) {
+            if (users.stream().noneMatch(it -> it.keepsPremises())) {
                 var replacements = replacementsFor(lemma, users, graph.neededCandidates());
                 if (replacements.entrySet().stream()
                         .allMatch(it ->
                                 countingCount(it.getValue())
-                                        <= countingCount(it.getKey().premises))) {
-                    replacements.forEach((obligation, premises) -> obligation.premises = premises);
+                                        <= countingCount(it.getKey().premises()))) {
+                    replacements.forEach(Obligation::exchangePremises);
                 }
             } else if (isLocal(lemma)) {
                 replaceIfImplied(lemma, users);
@@ -112,10 +111,10 @@ final class PremiseChoice {
         }
         if (premises.isPresent()) {
             for (var user : users) {
-                var all = new LinkedHashSet<>(user.premises);
+                var all = new LinkedHashSet<>(user.premises());
                 all.addAll(Values.filter(premises.get(), user::mayAssume));
                 all.remove(lemma);
-                user.premises = List.copyOf(all);
+                user.exchangePremises(List.copyOf(all));
             }
         }
     }
@@ -131,11 +130,11 @@ final class PremiseChoice {
         var others = Values.filter(candidates, it -> !it.equals(lemma));
         var replacements = new LinkedHashMap<Obligation, List<Node>>();
         users.forEach(
-                user -> replacements.put(user, Values.filter(user.premises, others::contains)));
+                user -> replacements.put(user, Values.filter(user.premises(), others::contains)));
         int count =
                 users.stream()
-                        .mapToInt(
-                                it -> it.passedCount - (isTooHard(it, it.passedCount - 1) ? 1 : 0))
+                        .mapToInt(it ->
+                                it.passedCount() - (isTooHard(it, it.passedCount() - 1) ? 1 : 0))
                         .max()
                         .orElse(0);
         for (var scope : scopes.subList(0, count)) {

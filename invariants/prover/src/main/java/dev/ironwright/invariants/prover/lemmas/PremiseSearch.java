@@ -57,19 +57,19 @@ final class PremiseSearch {
             var answer = solve(solver, assumed, conflictLimit(learner.isPresent()));
 
             if (answer == Answer.UNKNOWN) {
-                obligation.keepsPremises = true;
+                obligation.markHard();
                 return learner.map(
                         _ -> withoutIdlePremises(start, Values.filter(allowed, assumed::contains)));
             }
             if (answer == Answer.UNSAT) {
-                boolean isKnown = assumed.equals(start) && obligation.passedCount > 0;
+                boolean isKnown = assumed.equals(start) && obligation.passedCount() > 0;
                 return Optional.of(
                         isKnown
                                 ? start
                                 : minimized(
                                         solver,
                                         coreOf(solver, Values.filter(allowed, assumed::contains)),
-                                        obligation.passedCount > 0 ? start : List.of()));
+                                        obligation.passedCount() > 0 ? start : List.of()));
             }
             if (assumed.addAll(violated(allowed, PREMISES_PER_ROUND))) {
                 continue;
@@ -93,7 +93,7 @@ final class PremiseSearch {
     }
 
     private int conflictLimit(boolean learns) {
-        return learns ? (obligation.passedCount == 0 ? 4 : 2) * CONFLICTS : CONFLICTS;
+        return learns ? (obligation.passedCount() == 0 ? 4 : 2) * CONFLICTS : CONFLICTS;
     }
 
     private CircuitSolver newSolver() {

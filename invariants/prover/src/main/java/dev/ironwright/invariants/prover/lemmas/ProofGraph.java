@@ -36,6 +36,9 @@ final class ProofGraph {
     /// Stands for the step in the obligation about the initial states.
     static final String INITIALLY = "";
 
+    /// The burden of a count or of an alternation of quantifiers: between two and three literals.
+    private static final int HARD_FORM = 25;
+
     /// A claim, a guess or a lemma; or, without a property, the absence of errors.
     final class Node {
         final Optional<Property> property;
@@ -61,9 +64,13 @@ final class ProofGraph {
                             .map(it -> it.holdsIn(state))
                             .orElse(Terms.TRUE);
             int ownCost =
-                    lemma.map(it -> it.cost() + (Condition.all(it.conditions()).isLocal() ? 0 : 25))
+                    lemma.map(it ->
+                                    it.cost()
+                                            + (Condition.all(it.conditions()).isLocal()
+                                                    ? 0
+                                                    : HARD_FORM))
                             .orElse(1);
-            burden = isGuess() ? 0 : ownCost + (counts() ? 25 : 0);
+            burden = isGuess() ? 0 : ownCost + (counts() ? HARD_FORM : 0);
             useInduction();
         }
 
@@ -131,22 +138,18 @@ final class ProofGraph {
     final class Obligation {
         final Node node;
         final String step;
-        List<Node> premises = List.of();
+        private List<Node> premises = List.of();
 
-        /// The number of scopes in which the premises suffice.
-        int passedCount;
+        /// The number of scopes, from the smallest, that need no further attempt: the premises
+        /// suffice in them, or they were skipped.
+        private int passedCount;
 
-        /// Whether the search has given up on it.
-        boolean isAbandoned;
+        private boolean isAbandoned;
+        private boolean keepsPremises;
+        private boolean avoidsChains;
 
-        /// Whether it is too hard for its premises to be exchanged only to save a lemma.
-        boolean keepsPremises;
-
-        /// Whether it may not assume lemmas that can form a chain.
-        boolean avoidsChains;
-
-        /// Whether Z3 has failed on it.
-        boolean isRepaired;
+        /// Implies [#keepsPremises].
+        private boolean isRepaired;
 
         private final Map<Scope, Integer> wires = new HashMap<>();
         private final Supplier<Term> violation =
@@ -155,6 +158,84 @@ final class ProofGraph {
         private Obligation(Node node, String step) {
             this.node = node;
             this.step = step;
+        }
+
+        List<Node> premises() {
+            return premises;
+        }
+
+        int passedCount() {
+            return passedCount;
+        }
+
+        /// Returns true if the search has given up on it.
+        boolean isAbandoned() {
+            return isAbandoned;
+        }
+
+        /// Returns true if it is too hard for its premises to be exchanged only to save a lemma.
+        boolean keepsPremises() {
+            return keepsPremises;
+        }
+
+        /// Returns true if it may not assume lemmas that can form a chain.
+        boolean avoidsChains() {
+            return avoidsChains;
+        }
+
+        /// Returns true if Z3 has failed on it.
+        boolean isRepaired() {
+            return isRepaired;
+        }
+
+        /// Records premises that suffice in the next scope.
+        void passScopeWith(List<Node> sufficient) {
+            premises = sufficient;
+            passedCount++;
+        }
+
+        void skipScope() {
+            passedCount++;
+        }
+
+        void skipSmallestScope() {
+            passedCount = Math.max(1, passedCount);
+        }
+
+        /// Replaces the premises by others that suffice wherever they did.
+        void exchangePremises(List<Node> others) {
+            premises = others;
+        }
+
+        /// Starts again in the smallest scope, from these premises.
+        void reopenWith(List<Node> remaining) {
+            premises = remaining;
+            passedCount = 0;
+        }
+
+        void abandon() {
+            isAbandoned = true;
+        }
+
+        void abandonUnlessPassed(int scopeCount) {
+            isAbandoned = passedCount < scopeCount;
+        }
+
+        void markHard() {
+            keepsPremises = true;
+        }
+
+        void markRepaired() {
+            isRepaired = true;
+            markHard();
+        }
+
+        void forbidChains() {
+            avoidsChains = true;
+        }
+
+        void allowChains() {
+            avoidsChains = false;
         }
 
         boolean isImplication() {
@@ -289,8 +370,7 @@ final class ProofGraph {
         for (var user : Values.concat(candidates, goals)) {
             for (var obligation :
                     Values.filter(user.obligations, it -> it.premises.contains(node))) {
-                obligation.premises = Values.filter(obligation.premises, it -> !it.equals(node));
-                obligation.passedCount = 0;
+                obligation.reopenWith(Values.filter(obligation.premises, it -> !it.equals(node)));
             }
             if (candidates.contains(user)
                     && user.declaredPremises.filter(it -> it.contains(node)).isPresent()) {

@@ -123,7 +123,7 @@ public final class ProofSource {
 
     /// Keeps everything that rests on an obligation out of a partial result.
     public void abandon(ObligationName open) {
-        obligationsOf(open).forEach(it -> it.isAbandoned = true);
+        obligationsOf(open).forEach(Obligation::abandon);
     }
 
     List<Obligation> obligationsOf(ObligationName open) {
@@ -147,7 +147,7 @@ public final class ProofSource {
     private static List<Node> premisesOf(List<Node> subjects, Predicate<String> isSelectedStep) {
         return ProofGraph.obligationsOf(subjects)
                 .filter(it -> isSelectedStep.test(it.step))
-                .flatMap(it -> it.premises.stream())
+                .flatMap(it -> it.premises().stream())
                 .filter(it -> !it.isGuess() && !subjects.contains(it))
                 .distinct()
                 .toList();

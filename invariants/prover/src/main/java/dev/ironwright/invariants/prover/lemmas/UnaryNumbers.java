@@ -79,18 +79,28 @@ final class UnaryNumbers {
                 _ -> previous[0] = circuit.and(previous[0], circuit.newInput()));
     }
 
+    /// Builds a number from its possible values, which may repeat. The array is reused.
+    ///
+    /// Sums multiply the possible values, so the result keeps only those that the wires can tell
+    /// apart. Without that, the encoding of a few nested sums would dominate the circuit.
     private Unary of(long[] values, LongToIntFunction reaches) {
         Arrays.sort(values);
         var wires = new int[values.length];
         wires[0] = Circuit.TRUE;
         int count = 1;
         for (long value : values) {
-            int wire = value == values[count - 1] ? Circuit.FALSE : reaches.applyAsInt(value);
-            if (wire != Circuit.FALSE) {
-                count -= wire == wires[count - 1] ? 1 : 0;
-                values[count] = value;
-                wires[count++] = wire;
+            boolean isRepeated = value == values[count - 1];
+            int wire = isRepeated ? Circuit.FALSE : reaches.applyAsInt(value);
+            if (wire == Circuit.FALSE) {
+                continue;
             }
+            if (wire == wires[count - 1]) {
+                // Whenever the number reaches the previous value, it reaches this one too, so it
+                // never equals the previous one.
+                count--;
+            }
+            values[count] = value;
+            wires[count++] = wire;
         }
         return count == 1
                 ? constant(values[0])

@@ -14,7 +14,10 @@ final class KeySteps {
     /// Rows of this many steps fit on the screen.
     private static final int MAX_UNFOLDED_STEPS = 20;
 
+    /// Only the latest milestones are unfolded, because they are nearest to the violation.
     private static final int MAX_MILESTONES = 30;
+
+    /// A fold takes a row itself, so a shorter run of ticks would save almost nothing.
     private static final int MIN_FOLDED_TICKS = 3;
 
     private KeySteps() {}
