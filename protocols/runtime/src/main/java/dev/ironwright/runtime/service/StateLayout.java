@@ -6,6 +6,9 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.stream.JsonReader;
 
+import dev.ironwright.runtime.internal.json.JsonTypes;
+import dev.ironwright.runtime.internal.json.RecordType;
+import dev.ironwright.runtime.internal.json.SealedType;
 import dev.ironwright.runtime.internal.schema.BuiltInType;
 
 import java.io.StringReader;
@@ -60,7 +63,7 @@ record StateLayout(Map<String, String> entries) {
     }
 
     private static String describe(Type type, Map<String, String> entries) {
-        var raw = ValueTypes.rawClass(type);
+        var raw = JsonTypes.rawClass(type);
         if (type instanceof ParameterizedType container) {
             return Stream.of(container.getActualTypeArguments())
                     .map(it -> describe(it, entries))

@@ -1,5 +1,9 @@
 package dev.ironwright.runtime.service;
 
+import dev.ironwright.runtime.internal.json.JsonTypes;
+import dev.ironwright.runtime.internal.json.ValueReader;
+import dev.ironwright.runtime.internal.json.ValueReader.Mode;
+import dev.ironwright.runtime.internal.json.ValueWriter;
 import dev.ironwright.runtime.internal.machine.MachineBinding;
 import dev.ironwright.runtime.internal.machine.MachineFormat;
 
@@ -34,9 +38,9 @@ final class TypedBinding<M extends TypedMachine<M, C, R>, C, R> implements Machi
                                         given.getClass().getName()
                                                 + " must be a record that implements TypedMachine"
                                                 + " with its three type arguments"));
-        stateType = ValueTypes.argument(declared, 0);
-        commandType = ValueTypes.argument(declared, 1);
-        replyType = ValueTypes.argument(declared, 2);
+        stateType = JsonTypes.argument(declared, 0);
+        commandType = JsonTypes.argument(declared, 1);
+        replyType = JsonTypes.argument(declared, 2);
         types = new ValueTypes(stateType, commandType, replyType);
         initial = given;
         layout = StateLayout.of(stateType);
@@ -57,7 +61,7 @@ final class TypedBinding<M extends TypedMachine<M, C, R>, C, R> implements Machi
     }
 
     private static Optional<Type> declarationIn(Type type) {
-        var raw = ValueTypes.rawClass(type);
+        var raw = JsonTypes.rawClass(type);
         return raw == TypedMachine.class
                 ? Optional.of(type).filter(ParameterizedType.class::isInstance)
                 : Stream.of(raw.getGenericInterfaces())
@@ -72,7 +76,8 @@ final class TypedBinding<M extends TypedMachine<M, C, R>, C, R> implements Machi
 
     @Override
     public Result<M> apply(M machine, String request) {
-        var applied = machine.apply((C) ValueReader.commandFromJson(request, commandType));
+        var command = (C) Objects.requireNonNull(read(request, commandType, Mode.COMMAND));
+        var applied = machine.apply(command);
         if (applied == null || applied.next() == null) {
             throw new IllegalStateException("the state machine returned no state");
         }
@@ -96,7 +101,7 @@ final class TypedBinding<M extends TypedMachine<M, C, R>, C, R> implements Machi
             var state =
                     stored.isPresent()
                             ? convert(saved, stored.get())
-                            : ValueReader.fromJson(initial.migrate(saved), stateType);
+                            : read(initial.migrate(saved), stateType, Mode.VALUE);
             return (M) Objects.requireNonNull(state, "the state is null");
         } catch (IllegalArgumentException e) {
             var storedVersion = stored.map(it -> " " + it.version()).orElse("");
@@ -119,10 +124,10 @@ final class TypedBinding<M extends TypedMachine<M, C, R>, C, R> implements Machi
         }
         var storedLayout = new StateLayout(stored.entries());
         if (!storedLayout.isKnown()) {
-            return ValueReader.stateFromJson(json, stateType, ValueReader.Mode.UNKNOWN_TYPES);
+            return read(json, stateType, Mode.UNKNOWN_TYPES);
         }
         new LayoutChanges(storedLayout, layout).requireMigrated(saved, json, isNewVersion);
-        return ValueReader.stateFromJson(json, stateType, ValueReader.Mode.OTHER_TYPES);
+        return read(json, stateType, Mode.OTHER_TYPES);
     }
 
     @Override
@@ -149,6 +154,10 @@ final class TypedBinding<M extends TypedMachine<M, C, R>, C, R> implements Machi
 
     @SuppressWarnings("NullAway") // The reply is null only if the machine returned null.
     R decodeReply(String reply) {
-        return (R) ValueReader.fromJson(reply, replyType);
+        return (R) read(reply, replyType, Mode.VALUE);
+    }
+
+    private static @Nullable Object read(String json, Type type, Mode mode) {
+        return ValueReader.fromJson(json, type, mode, ValueTypes.CONTAINERS);
     }
 }

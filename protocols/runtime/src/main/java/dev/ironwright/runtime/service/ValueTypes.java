@@ -1,5 +1,10 @@
 package dev.ironwright.runtime.service;
 
+import dev.ironwright.runtime.internal.json.Containers;
+import dev.ironwright.runtime.internal.json.JsonTypes;
+import dev.ironwright.runtime.internal.json.RecordType;
+import dev.ironwright.runtime.internal.json.SealedType;
+
 import org.pcollections.OrderedPMap;
 import org.pcollections.OrderedPSet;
 import org.pcollections.PSortedMap;
@@ -9,22 +14,10 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 import org.pcollections.TreePVector;
 
-import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.OffsetDateTime;
-import java.util.Base64;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.Date;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,18 +28,14 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.function.Function;
 
 /// The types of states, commands and replies. A type is supported only if a restored value
 /// behaves like the saved one.
 final class ValueTypes {
 
-    /// The parser of each scalar's text.
-    static final Map<Class<?>, Function<String, ?>> SCALARS = scalars();
-
     /// Creates each kind of collection from its elements.
-    static final Map<Class<?>, Function<List<Object>, ?>> COLLECTIONS =
+    private static final Map<Class<?>, Function<List<Object>, ?>> COLLECTIONS =
             Map.of(
                     List.class, it -> it.stream().toList(),
                     PVector.class, TreePVector::from,
@@ -59,7 +48,7 @@ final class ValueTypes {
                     TreePSet.class, ValueTypes::sortedSet);
 
     /// Creates each kind of map from its entries.
-    static final Map<Class<?>, Function<Map<Object, Object>, ?>> MAPS =
+    private static final Map<Class<?>, Function<Map<Object, Object>, ?>> MAPS =
             Map.of(
                     Map.class, OrderedPMap::from,
                     OrderedPMap.class, OrderedPMap::from,
@@ -68,62 +57,18 @@ final class ValueTypes {
                     PSortedMap.class, ValueTypes::sortedMap,
                     TreePMap.class, ValueTypes::sortedMap);
 
+    static final Containers CONTAINERS = new Containers(COLLECTIONS, MAPS);
+
     private final Set<Class<?>> classes = new LinkedHashSet<>();
     private final Set<String> declarations = new TreeSet<>();
     private boolean isInState;
 
-    private static Map<Class<?>, Function<String, ?>> scalars() {
-        var parsers = new HashMap<Class<?>, Function<String, ?>>();
-        parsers.put(String.class, it -> it);
-        parsers.put(Boolean.class, Map.of("true", true, "false", false)::get);
-        parsers.put(Character.class, it -> it.length() == 1 ? it.charAt(0) : null);
-        parsers.put(Byte.class, Byte::valueOf);
-        parsers.put(Short.class, Short::valueOf);
-        parsers.put(Integer.class, Integer::valueOf);
-        parsers.put(Long.class, Long::valueOf);
-        parsers.put(Float.class, Float::valueOf);
-        parsers.put(Double.class, Double::valueOf);
-        Map.copyOf(parsers)
-                .forEach((type, parser) ->
-                        parsers.put(MethodType.methodType(type).unwrap().returnType(), parser));
-        parsers.put(Void.class, _ -> null);
-        parsers.put(byte[].class, Base64.getDecoder()::decode);
-        parsers.put(BigInteger.class, BigInteger::new);
-        parsers.put(BigDecimal.class, BigDecimal::new);
-        parsers.put(UUID.class, UUID::fromString);
-        parsers.put(Duration.class, Duration::parse);
-        parsers.put(Instant.class, Instant::parse);
-        parsers.put(LocalDate.class, LocalDate::parse);
-        parsers.put(LocalTime.class, LocalTime::parse);
-        parsers.put(LocalDateTime.class, LocalDateTime::parse);
-        parsers.put(OffsetDateTime.class, OffsetDateTime::parse);
-        return Map.copyOf(parsers);
-    }
-
     private static Object sortedSet(List<Object> elements) {
-        return TreePSet.from(naturalOrder(), elements);
+        return TreePSet.from(JsonTypes.naturalOrder(), elements);
     }
 
     private static Object sortedMap(Map<Object, Object> entries) {
-        return TreePMap.from(naturalOrder(), entries);
-    }
-
-    @SuppressWarnings("unchecked") // The keys of sorted types are checked to be comparable.
-    static Comparator<Object> naturalOrder() {
-        return (Comparator<Object>) (Comparator<?>) Comparator.<String>naturalOrder();
-    }
-
-    /// Returns the class of a type, or `Object` for a wildcard or variable.
-    static Class<?> rawClass(Type type) {
-        return switch (type) {
-            case Class<?> it -> it;
-            case ParameterizedType it -> (Class<?>) it.getRawType();
-            default -> Object.class;
-        };
-    }
-
-    static Type argument(Type type, int index) {
-        return ((ParameterizedType) type).getActualTypeArguments()[index];
+        return TreePMap.from(JsonTypes.naturalOrder(), entries);
     }
 
     /// Adds the types of a machine.
@@ -143,8 +88,8 @@ final class ValueTypes {
     /// @param place names the use of the type, for errors
     private void add(Type type, String place) {
         declarations.add(place + " " + type.getTypeName());
-        var raw = rawClass(type);
-        if (SCALARS.containsKey(raw)) {
+        var raw = JsonTypes.rawClass(type);
+        if (JsonTypes.SCALARS.containsKey(raw)) {
             return;
         }
         if (raw == Optional.class || COLLECTIONS.containsKey(raw) || MAPS.containsKey(raw)) {
@@ -175,7 +120,7 @@ final class ValueTypes {
 
     private void addArguments(Type type, String place) {
         require(type instanceof ParameterizedType, type, place, "add its type arguments");
-        var raw = rawClass(type);
+        var raw = JsonTypes.rawClass(type);
         // A restored copy may differ from a JDK collection in its order, or in being modifiable.
         boolean isImmutable =
                 raw == Optional.class || raw.getPackage().equals(PVector.class.getPackage());
@@ -184,7 +129,7 @@ final class ValueTypes {
                 type,
                 place,
                 "the state's collections must be immutable and ordered, so " + replacementFor(raw));
-        var first = rawClass(argument(type, 0));
+        var first = JsonTypes.rawClass(JsonTypes.argument(type, 0));
         boolean isSorted =
                 SortedMap.class.isAssignableFrom(raw) || SortedSet.class.isAssignableFrom(raw);
         require(

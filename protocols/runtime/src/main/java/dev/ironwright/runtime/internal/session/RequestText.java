@@ -1,11 +1,14 @@
 package dev.ironwright.runtime.internal.session;
 
-import com.google.gson.JsonParseException;
+import dev.ironwright.runtime.internal.json.Containers;
+import dev.ironwright.runtime.internal.json.ValueReader;
+import dev.ironwright.runtime.internal.json.ValueWriter;
 
 import org.jspecify.annotations.Nullable;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Converts between a request record and its text: the record's name, followed by the components
-/// after the number as [JSON values][JsonValues]. A string or enum constant without spaces needs
+/// after the number as [JSON values][ValueReader]. A string or enum constant without spaces needs
 /// no quotes.
 public final class RequestText {
 
@@ -31,7 +34,7 @@ public final class RequestText {
         var values =
                 components.stream()
                         .skip(1)
-                        .map(it -> JsonValues.format(valueOf(it, request), it.getGenericType()));
+                        .map(it -> ValueWriter.toJson(valueOf(it, request), it.getGenericType()));
         return Stream.concat(Stream.of(request.getClass().getSimpleName()), values)
                 .collect(Collectors.joining(" "));
     }
@@ -42,7 +45,7 @@ public final class RequestText {
     /// @throws IllegalArgumentException if the text is not a request
     public static Record parse(String text, Class<?> requestType) {
         var words = words(text);
-        var types = JsonValues.concreteTypes(requestType);
+        var types = concreteTypes(requestType);
         var type =
                 types.stream()
                         .filter(it ->
@@ -58,8 +61,8 @@ public final class RequestText {
         @Nullable Object[] values = new Object[components.length];
         for (int i = 1; i < values.length; i++) {
             try {
-                values[i] = JsonValues.parse(words.get(i), components[i].getGenericType());
-            } catch (JsonParseException | IllegalArgumentException e) {
+                values[i] = parseValue(words.get(i), components[i].getGenericType());
+            } catch (RuntimeException e) {
                 throw new IllegalArgumentException(
                         "%s is not a valid %s; write %s"
                                 .formatted(
@@ -70,6 +73,22 @@ public final class RequestText {
             }
         }
         return construct(type, 1, values);
+    }
+
+    /// Parses JSON, or an unquoted string or enum constant.
+    private static @Nullable Object parseValue(String word, Type type) {
+        boolean isName = type instanceof Class<?> it && (it == String.class || it.isEnum());
+        var json = isName && !word.startsWith("\"") ? ValueWriter.toJson(word, String.class) : word;
+        return ValueReader.fromJson(json, type, ValueReader.Mode.REQUEST, Containers.JDK);
+    }
+
+    /// Returns the records of a sealed hierarchy in the order of their declarations, or the type.
+    private static List<Class<?>> concreteTypes(Class<?> type) {
+        return type.isInterface() && type.isSealed()
+                ? Stream.of(type.getPermittedSubclasses())
+                        .flatMap(it -> concreteTypes(it).stream())
+                        .toList()
+                : List.of(type);
     }
 
     private static String describe(Class<?> type) {

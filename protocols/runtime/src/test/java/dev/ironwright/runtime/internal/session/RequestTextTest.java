@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 class RequestTextTest {
 
@@ -72,6 +73,43 @@ class RequestTextTest {
                         IllegalArgumentException.class,
                         () -> RequestText.parse(text, Request.class))
                 .getMessage();
+    }
+
+    record Pair<A, B>(A first, List<B> rest) {}
+
+    record Point(int x, int y, String label) {}
+
+    record Move(int id, Pair<Long, Pair<Unit, Point>> path, TreeSet<Integer> marks) {}
+
+    @Test
+    void componentsMayBeGenericRecordsAndSortedSets() {
+        var inner = new Pair<>(Unit.POINT, List.of(new Point(1, 2, "a")));
+        var move = new Move(1, new Pair<>(7L, List.of(inner)), new TreeSet<>(Set.of(2, 1)));
+        assertEquals(move, RequestText.parse(RequestText.of(move), Move.class));
+    }
+
+    @Test
+    void shortFormsThatAPersonTypesAreAccepted() {
+        assertEquals(
+                new Draw(1, List.of(Unit.POINT, new Circle(2)), Map.of()),
+                RequestText.parse(
+                        "draw [\"POINT\", {\"Circle\": {\"radius\": 2}}] {}", Request.class));
+        assertEquals(
+                new Put(1, "null", Optional.of(Set.of(1000L, 5L)), true),
+                RequestText.parse("Put null [1e3, 5.0, \"5\"] true", Request.class));
+    }
+
+    @Test
+    void misspelledOrMissingNumberIsRejectedRatherThanSentAsZero() {
+        record Plot(int id, Point point) {}
+        var withoutLabel = (Plot) RequestText.parse("Plot {\"x\": 1, \"y\": 2}", Plot.class);
+        assertEquals(new Point(1, 2, null), withoutLabel.point());
+        for (var point : List.of("{\"x\": 1}", "{\"x\": 1, \"y\": 2, \"lable\": \"a\"}")) {
+            assertThrows(
+                    IllegalArgumentException.class,
+                    () -> RequestText.parse("Plot " + point, Plot.class),
+                    point);
+        }
     }
 
     @Test

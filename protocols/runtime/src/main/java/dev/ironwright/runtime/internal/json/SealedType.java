@@ -1,4 +1,4 @@
-package dev.ironwright.runtime.service;
+package dev.ironwright.runtime.internal.json;
 
 import dev.ironwright.runtime.internal.machine.Fields;
 
@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The cases of an application's sealed interface, by their simple names.
-record SealedType(Map<String, Class<?>> cases) {
+/// The cases of a user's sealed interface, by their simple names.
+public record SealedType(Map<String, Class<?>> cases) {
 
     private static final ClassValue<SealedType> BY_CLASS = Fields.cachedByClass(SealedType::read);
 
-    static SealedType of(Class<?> type) {
+    public static SealedType of(Class<?> type) {
         return BY_CLASS.get(type);
     }
 

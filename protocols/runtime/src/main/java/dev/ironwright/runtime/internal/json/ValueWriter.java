@@ -1,4 +1,4 @@
-package dev.ironwright.runtime.service;
+package dev.ironwright.runtime.internal.json;
 
 import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Base64;
 import java.util.Collection;
@@ -21,8 +22,8 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.regex.Pattern;
 
-/// Writes a value of the [ValueTypes] as JSON. Journals and snapshots depend on the exact text.
-final class ValueWriter {
+/// Writes a value as JSON. Journals and snapshots depend on the exact text.
+public final class ValueWriter {
 
     /// UTF-8 cannot encode these.
     private static final Pattern UNPAIRED_SURROGATE = Pattern.compile("\\p{Cs}");
@@ -33,7 +34,7 @@ final class ValueWriter {
         this.out = out;
     }
 
-    static String toJson(@Nullable Object value, Type type) {
+    public static String toJson(@Nullable Object value, Type type) {
         var text = new StringWriter();
         try {
             new ValueWriter(new JsonWriter(text)).write(value, type);
@@ -46,27 +47,29 @@ final class ValueWriter {
     }
 
     private void write(@Nullable Object value, Type type) throws IOException {
-        var raw = ValueTypes.rawClass(type);
+        var raw = JsonTypes.rawClass(type);
         if (value == null) {
             out.nullValue();
         } else if (raw.isRecord()) {
             out.beginObject();
             for (var component : RecordType.of(raw).components()) {
                 out.name(component.name());
-                write(Fields.read(component.field(), value), component.type());
+                write(
+                        Fields.read(component.field(), value),
+                        JsonTypes.resolve(component.type(), type));
             }
             out.endObject();
         } else if (value instanceof Optional<?> it) {
-            write(it.orElse(null), ValueTypes.argument(type, 0));
-        } else if (ValueTypes.COLLECTIONS.containsKey(raw)) {
+            write(it.orElse(null), JsonTypes.argument(type, 0));
+        } else if (value instanceof Collection<?> elements && type instanceof ParameterizedType) {
             out.beginArray();
-            for (var element : inOrder((Collection<?>) value, type)) {
-                write(element, ValueTypes.argument(type, 0));
+            for (var element : inOrder(elements, type)) {
+                write(element, JsonTypes.argument(type, 0));
             }
             out.endArray();
-        } else if (ValueTypes.MAPS.containsKey(raw)) {
-            writeMap((Map<?, ?>) value, type);
-        } else if (raw.isInterface()) {
+        } else if (value instanceof Map<?, ?> map && type instanceof ParameterizedType) {
+            writeMap(map, type);
+        } else if (raw.isInterface() && raw.isSealed()) {
             var subtype = value instanceof Enum<?> it ? it.getDeclaringClass() : value.getClass();
             out.beginObject().name(subtype.getSimpleName());
             write(value, subtype);
@@ -111,7 +114,7 @@ final class ValueWriter {
             out.beginObject();
             for (var key : keys) {
                 out.name((String) key);
-                write(map.get(key), ValueTypes.argument(type, 1));
+                write(map.get(key), JsonTypes.argument(type, 1));
             }
             out.endObject();
             return;
@@ -119,8 +122,8 @@ final class ValueWriter {
         out.beginArray();
         for (var key : keys) {
             out.beginArray();
-            write(key, ValueTypes.argument(type, 0));
-            write(map.get(key), ValueTypes.argument(type, 1));
+            write(key, JsonTypes.argument(type, 0));
+            write(map.get(key), JsonTypes.argument(type, 1));
             out.endArray();
         }
         out.endArray();
@@ -129,19 +132,19 @@ final class ValueWriter {
     /// Sorts a value that is declared as `Set` or `Map`, whose order may depend on the process.
     private static Collection<?> inOrder(Collection<?> elements, Type container) {
         var comparator = elements instanceof SortedSet<?> it ? it.comparator() : null;
-        if (comparator != null && !comparator.equals(ValueTypes.naturalOrder())) {
+        if (comparator != null && !comparator.equals(JsonTypes.naturalOrder())) {
             throw new IllegalArgumentException(
                     "the comparator of a %s cannot be stored; sort it by the natural order of Comparable keys"
                             .formatted(container.getTypeName()));
         }
-        var raw = ValueTypes.rawClass(container);
+        var raw = JsonTypes.rawClass(container);
         if (raw != Set.class && raw != Map.class) {
             return elements;
         }
-        var type = ValueTypes.argument(container, 0);
+        var type = JsonTypes.argument(container, 0);
         Comparator<Object> byText = Comparator.comparing(it -> toJson(it, type));
-        boolean isComparable = Comparable.class.isAssignableFrom(ValueTypes.rawClass(type));
-        var byValue = Comparator.nullsFirst(ValueTypes.naturalOrder()).thenComparing(byText);
+        boolean isComparable = Comparable.class.isAssignableFrom(JsonTypes.rawClass(type));
+        var byValue = Comparator.nullsFirst(JsonTypes.naturalOrder()).thenComparing(byText);
         return elements.stream().sorted(isComparable ? byValue : byText).toList();
     }
 }

@@ -1,4 +1,4 @@
-package dev.ironwright.runtime.service;
+package dev.ironwright.runtime.internal.json;
 
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
@@ -16,25 +16,42 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Reads the JSON of a [ValueWriter]. It never drops data or invents a scalar, so that a changed
 /// type cannot silently misread a stored state.
-final class ValueReader {
+public final class ValueReader {
 
     /// Whether a deeper command overflows the stack could differ between replicas.
     private static final int MAX_COMMAND_DEPTH = 255;
 
+    private static final Set<Class<?>> INTEGERS =
+            Set.of(
+                    byte.class,
+                    Byte.class,
+                    short.class,
+                    Short.class,
+                    int.class,
+                    Integer.class,
+                    long.class,
+                    Long.class);
+
     private final JsonReader in;
     private final Mode mode;
+    private final Containers containers;
 
     /// The origin of the text, which determines how strictly it is read.
-    enum Mode {
+    public enum Mode {
         /// A state or reply of this code.
         VALUE,
+        /// It must not contain null: a collection and its restored copy may differ in whether they
+        /// accept it.
         COMMAND,
+        /// A part of a request that a person has typed. It may name a constant of a sealed
+        /// interface without its enum, write an integer as `1e3`, and repeat an element of a set.
+        REQUEST,
         /// A state of other code. Each scalar must be written as this code would write it.
         OTHER_TYPES,
         /// The same, but the writer's types are unknown, so null may be an empty `Optional`.
@@ -45,33 +62,24 @@ final class ValueReader {
         }
     }
 
-    private ValueReader(String json, Mode mode) {
+    private ValueReader(String json, Mode mode, Containers containers) {
         in = new JsonReader(new StringReader(json));
-        in.setNestingLimit(mode == Mode.COMMAND ? MAX_COMMAND_DEPTH : Integer.MAX_VALUE);
+        boolean isFromClient = mode == Mode.COMMAND || mode == Mode.REQUEST;
+        in.setNestingLimit(isFromClient ? MAX_COMMAND_DEPTH : Integer.MAX_VALUE);
         this.mode = mode;
+        this.containers = containers;
     }
 
-    /// Reads a state that other code has saved.
-    static @Nullable Object stateFromJson(String json, Type type, Mode mode) {
-        assert mode.isFromOtherCode();
-        return new ValueReader(json, mode).readAll(type);
-    }
-
-    /// Reads a state or a reply.
+    /// Reads a whole text.
     ///
     /// @throws IllegalArgumentException if the text does not fit the type
-    static @Nullable Object fromJson(String json, Type type) {
-        return new ValueReader(json, Mode.VALUE).readAll(type);
-    }
-
-    /// Reads a command, which must not contain null: a collection and its restored copy may
-    /// differ in whether they accept it.
-    static Object commandFromJson(String json, Type type) {
-        return Objects.requireNonNull(new ValueReader(json, Mode.COMMAND).readAll(type));
+    public static @Nullable Object fromJson(
+            String json, Type type, Mode mode, Containers containers) {
+        return new ValueReader(json, mode, containers).readAll(type);
     }
 
     private @Nullable Object readAll(Type type) {
-        var name = ValueTypes.rawClass(type).getSimpleName();
+        var name = JsonTypes.rawClass(type).getSimpleName();
         try {
             var value = read(type, name);
             expect(JsonToken.END_DOCUMENT, name);
@@ -86,7 +94,7 @@ final class ValueReader {
     }
 
     private @Nullable Object read(Type type, String place) throws IOException {
-        var raw = ValueTypes.rawClass(type);
+        var raw = JsonTypes.rawClass(type);
         if (in.peek() == JsonToken.NULL) {
             in.nextNull();
             if (raw != Optional.class && (raw.isPrimitive() || mode == Mode.COMMAND)) {
@@ -102,29 +110,30 @@ final class ValueReader {
             return raw == Optional.class ? Optional.empty() : null;
         }
         if (raw == Optional.class) {
-            return Optional.ofNullable(read(ValueTypes.argument(type, 0), place));
+            return Optional.ofNullable(read(JsonTypes.argument(type, 0), place));
         }
         if (raw.isRecord()) {
-            return readRecord(raw, place);
+            return readRecord(type, place);
         }
-        var newCollection = ValueTypes.COLLECTIONS.get(raw);
+        var newCollection = containers.collections().get(raw);
         if (newCollection != null) {
-            var elements = readElements(ValueTypes.argument(type, 0), place);
+            var elements = readElements(JsonTypes.argument(type, 0), place);
             var collection = (Collection<?>) newCollection.apply(elements);
-            requireDistinct(collection.size() == elements.size(), place);
+            requireDistinct(mode == Mode.REQUEST || collection.size() == elements.size(), place);
             return collection;
         }
-        var newMap = ValueTypes.MAPS.get(raw);
+        var newMap = containers.maps().get(raw);
         if (newMap != null) {
             var entries = readEntries(type, place);
             var map = (Map<?, ?>) newMap.apply(entries);
             requireDistinct(map.size() == entries.size(), place);
             return map;
         }
-        return raw.isInterface() ? readCase(raw, place) : readScalar(raw, place);
+        return raw.isInterface() && raw.isSealed() ? readCase(raw, place) : readScalar(raw, place);
     }
 
-    private Object readRecord(Class<?> raw, String place) throws IOException {
+    private Object readRecord(Type declared, String place) throws IOException {
+        var raw = JsonTypes.rawClass(declared);
         var type = RecordType.of(raw);
         var values = new HashMap<String, @Nullable Object>();
         expect(JsonToken.BEGIN_OBJECT, place).beginObject();
@@ -134,7 +143,8 @@ final class ValueReader {
                     type.components().stream().filter(it -> it.name().equals(name)).findFirst();
             if (component.isPresent()) {
                 requireDistinct(!values.containsKey(name), place);
-                values.put(name, read(component.get().type(), raw.getSimpleName() + "." + name));
+                var componentType = JsonTypes.resolve(component.get().type(), declared);
+                values.put(name, read(componentType, raw.getSimpleName() + "." + name));
             } else if (!mode.isFromOtherCode() || !skipEmptyValue()) {
                 throw unknown(raw, "component", name);
             }
@@ -174,16 +184,29 @@ final class ValueReader {
         return true;
     }
 
-    private static @Nullable Object emptyValue(Class<?> owner, RecordType.Component component) {
+    private @Nullable Object emptyValue(Class<?> owner, RecordType.Component component) {
+        var raw = component.field().getType();
+        if (mode == Mode.REQUEST && !raw.isPrimitive() && raw != Optional.class) {
+            return null; // The message's codec rejects this unless the component is nullable.
+        }
         if (!(component.type() instanceof ParameterizedType type)) {
             throw new IllegalArgumentException(
                     "%s.%s has no value; only an Optional or a collection may lack one"
                             .formatted(owner.getSimpleName(), component.name()));
         }
-        return type.getRawType() == Optional.class ? Optional.empty() : fromJson("[]", type);
+        return type.getRawType() == Optional.class
+                ? Optional.empty()
+                : fromJson("[]", type, Mode.VALUE, containers);
     }
 
     private @Nullable Object readCase(Class<?> raw, String place) throws IOException {
+        if (mode == Mode.REQUEST && in.peek() == JsonToken.STRING) {
+            var constants =
+                    SealedType.of(raw).cases().values().stream()
+                            .filter(Class::isEnum)
+                            .flatMap(it -> Stream.<Object>of(it.getEnumConstants()));
+            return constantAmong(constants, in.nextString(), raw);
+        }
         expect(JsonToken.BEGIN_OBJECT, place).beginObject();
         var name = expect(JsonToken.NAME, place).nextName();
         var subtype = SealedType.of(raw).cases().get(name);
@@ -207,13 +230,13 @@ final class ValueReader {
 
     private Map<Object, Object> readEntries(Type type, String place) throws IOException {
         var entries = new LinkedHashMap<Object, Object>();
-        var keyType = ValueTypes.argument(type, 0);
-        var valueType = ValueTypes.argument(type, 1);
+        var keyType = JsonTypes.argument(type, 0);
+        var valueType = JsonTypes.argument(type, 1);
         int count = 0;
         if (in.peek() == JsonToken.BEGIN_OBJECT) {
             for (in.beginObject(); in.hasNext(); count++) {
                 entries.put(
-                        parse(in.nextName(), JsonToken.STRING, ValueTypes.rawClass(keyType), place),
+                        parse(in.nextName(), JsonToken.STRING, JsonTypes.rawClass(keyType), place),
                         read(valueType, place));
             }
             in.endObject();
@@ -241,13 +264,29 @@ final class ValueReader {
     }
 
     private Object parse(String text, JsonToken token, Class<?> raw, String place) {
-        var value = parse(text, raw, place);
+        boolean isTypedInteger = mode == Mode.REQUEST && INTEGERS.contains(raw);
+        var value = parse(isTypedInteger ? plainInteger(text, place) : text, raw, place);
         if (mode.isFromOtherCode() && !isWrittenAs(value, token, text)) {
             throw new IllegalArgumentException(
                     "a stored value of %s is not written like the type %s, so it might change"
                             .formatted(place, raw.getSimpleName()));
         }
         return value;
+    }
+
+    private static String plainInteger(String text, String place) {
+        try {
+            return Long.toString(new BigDecimal(text).longValueExact());
+        } catch (ArithmeticException | NumberFormatException _) {
+            throw mismatch(place);
+        }
+    }
+
+    private static Object constantAmong(Stream<?> constants, String name, Class<?> owner) {
+        return constants
+                .filter(it -> ((Enum<?>) it).name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> unknown(owner, "constant", name));
     }
 
     private static boolean isWrittenAs(Object value, JsonToken token, String text) {
@@ -263,13 +302,10 @@ final class ValueReader {
 
     private static Object parse(String text, Class<?> raw, String place) {
         if (raw.isEnum()) {
-            return Stream.of(raw.getEnumConstants())
-                    .filter(it -> ((Enum<?>) it).name().equals(text))
-                    .findFirst()
-                    .orElseThrow(() -> unknown(raw, "constant", text));
+            return constantAmong(Stream.of(raw.getEnumConstants()), text, raw);
         }
         try {
-            return Optional.ofNullable(ValueTypes.SCALARS.get(raw))
+            return Optional.ofNullable(JsonTypes.SCALARS.get(raw))
                     .map(parser -> parser.apply(text))
                     .orElseThrow();
         } catch (RuntimeException _) {

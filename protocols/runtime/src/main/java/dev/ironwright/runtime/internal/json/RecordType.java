@@ -1,4 +1,4 @@
-package dev.ironwright.runtime.service;
+package dev.ironwright.runtime.internal.json;
 
 import dev.ironwright.runtime.internal.machine.Fields;
 
@@ -10,15 +10,15 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The components and the canonical constructor of an application's record.
-record RecordType(List<Component> components, Constructor<?> constructor) {
+/// The components and the canonical constructor of a user's record.
+public record RecordType(List<Component> components, Constructor<?> constructor) {
 
     private static final ClassValue<RecordType> BY_CLASS = Fields.cachedByClass(RecordType::read);
 
     /// A component. It is read from its field, because an accessor may return something else.
-    record Component(String name, Type type, Field field) {}
+    public record Component(String name, Type type, Field field) {}
 
-    static RecordType of(Class<?> type) {
+    public static RecordType of(Class<?> type) {
         return BY_CLASS.get(type);
     }
 
@@ -42,7 +42,7 @@ record RecordType(List<Component> components, Constructor<?> constructor) {
     }
 
     /// Calls the constructor, and throws what it throws.
-    Object create(@Nullable Object[] values) {
+    public Object create(@Nullable Object[] values) {
         try {
             return constructor.newInstance(values);
         } catch (ReflectiveOperationException e) {
