@@ -1,9 +1,9 @@
 package dev.ironwright.samples.ironkv;
 
-import static dev.ironwright.samples.ironkv.MapContracts.areSorted;
-import static dev.ironwright.samples.ironkv.MapContracts.isServer;
-import static dev.ironwright.samples.ironkv.MapContracts.isSorted;
-import static dev.ironwright.samples.ironkv.MapContracts.namesServers;
+import static dev.ironwright.samples.ironkv.MapTerms.areSorted;
+import static dev.ironwright.samples.ironkv.MapTerms.isServer;
+import static dev.ironwright.samples.ironkv.MapTerms.isSorted;
+import static dev.ironwright.samples.ironkv.MapTerms.namesServers;
 
 import dev.ironwright.protocols.Contract;
 import dev.ironwright.protocols.HostId;

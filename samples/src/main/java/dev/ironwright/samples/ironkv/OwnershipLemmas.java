@@ -7,9 +7,7 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.Proof;
 import dev.ironwright.protocols.ProofOnly;
-import dev.ironwright.protocols.Theorem;
 import dev.ironwright.samples.ironkv.DelegationInvariants.EachKeyClaimedInExactlyOnePlace;
-import dev.ironwright.samples.ironkv.DelegationInvariants.HostsStoreOnlyOwnedKeys;
 import dev.ironwright.samples.ironkv.DeliveryInvariants.ReceiverHasCanceledNoUnsentSeqnos;
 import dev.ironwright.samples.ironkv.DeliveryLemmas.AckedWasNumbered;
 import dev.ironwright.samples.ironkv.DeliveryLemmas.BufferedSourceExists;
@@ -25,17 +23,6 @@ import dev.ironwright.samples.ironkv.OwnershipLemmas.OneNumberInFlight;
 /// Each key is in exactly one place. It moves from its owner into a `Delegate` message, from there
 /// into the receiver's buffer, and then into the receiver's delegation map.
 @ProofOnly
-@Theorem(
-        set = "lossy=false",
-        guesses = false,
-        sufficesForExport = true,
-        value = {
-            EachKeyClaimedInExactlyOnePlace.class,
-            HostsStoreOnlyOwnedKeys.class,
-            SlotLemmas.OnlyWritesChangeValues.class,
-            SlotLemmas.DelegateTakesTheValues.class,
-            SlotLemmas.KeysArriveByDelegate.class
-        })
 @Proof(
         of = EachKeyClaimedInExactlyOnePlace.class,
         followsFrom = {

@@ -1,12 +1,12 @@
 package dev.ironwright.samples.ironrsl;
 
 import static dev.ironwright.protocols.SessionTable.FIRST_EVICTABLE;
-import static dev.ironwright.samples.ironrsl.LivenessContracts.hasValidTable;
 import static dev.ironwright.samples.ironrsl.SingleMachine.appOf;
 import static dev.ironwright.samples.ironrsl.SingleMachine.isExpiryError;
 import static dev.ironwright.samples.ironrsl.SingleMachine.isIgnored;
 import static dev.ironwright.samples.ironrsl.SingleMachine.storedIn;
 import static dev.ironwright.samples.ironrsl.TableTerms.capacityOf;
+import static dev.ironwright.samples.ironrsl.TableTerms.hasValidTable;
 import static dev.ironwright.samples.ironrsl.TableTerms.isFor;
 import static dev.ironwright.samples.ironrsl.TableTerms.isKept;
 

@@ -1,9 +1,9 @@
 package dev.ironwright.samples.ironrsl;
 
 import static dev.ironwright.samples.ironrsl.Application.onlyReads;
-import static dev.ironwright.samples.ironrsl.LivenessContracts.hasValidTable;
 import static dev.ironwright.samples.ironrsl.SingleMachine.appOf;
 import static dev.ironwright.samples.ironrsl.SingleMachine.storedIn;
+import static dev.ironwright.samples.ironrsl.TableTerms.hasValidTable;
 import static dev.ironwright.samples.ironrsl.TableTerms.isFor;
 import static dev.ironwright.samples.ironrsl.TableTerms.isPlain;
 import static dev.ironwright.samples.ironrsl.TableTerms.table;

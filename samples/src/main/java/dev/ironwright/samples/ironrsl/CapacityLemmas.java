@@ -1,12 +1,12 @@
 package dev.ironwright.samples.ironrsl;
 
 import static dev.ironwright.protocols.SessionTable.FIRST_EVICTABLE;
-import static dev.ironwright.samples.ironrsl.LivenessContracts.hasValidTable;
 import static dev.ironwright.samples.ironrsl.SingleMachine.isIgnored;
 import static dev.ironwright.samples.ironrsl.TableTerms.capacityOf;
 import static dev.ironwright.samples.ironrsl.TableTerms.firstClients;
 import static dev.ironwright.samples.ironrsl.TableTerms.hasFewClients;
 import static dev.ironwright.samples.ironrsl.TableTerms.hasOnlyFirst;
+import static dev.ironwright.samples.ironrsl.TableTerms.hasValidTable;
 import static dev.ironwright.samples.ironrsl.TableTerms.isAmongFirst;
 import static dev.ironwright.samples.ironrsl.TableTerms.isTable;
 import static dev.ironwright.samples.ironrsl.TableTerms.table;

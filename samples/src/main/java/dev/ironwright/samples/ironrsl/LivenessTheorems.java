@@ -10,6 +10,7 @@ import dev.ironwright.samples.ironrsl.LivenessContracts.ByteLimitKeepsAPrefix;
 import dev.ironwright.samples.ironrsl.LivenessInvariants.ProposerFollowsView;
 import dev.ironwright.samples.ironrsl.Phase1Progress.*;
 import dev.ironwright.samples.ironrsl.Phase2Progress.ReplicasKeepUp;
+import dev.ironwright.samples.ironrsl.ProgressInvariants.ExecutedProposalIsReplied;
 import dev.ironwright.samples.ironrsl.ProgressInvariants.LogsAreBounded;
 import dev.ironwright.samples.ironrsl.ReplicaContracts.BatchKeepsItsRequests;
 import dev.ironwright.samples.ironrsl.RequestProgress.*;
@@ -58,6 +59,27 @@ interface LivenessTheorems {
         @Override
         public boolean to() {
             return executed(replica) > opn;
+        }
+    }
+
+    /// A lemma: a proposed request gets a reply.
+    @Proof(
+            uses = {
+                StableView.class,
+                ProposalIsExecuted.class,
+                ExecutedProposalIsReplied.class,
+                LogsAreBounded.class
+            })
+    record ProposalIsReplied(Packets<Message2a> proposals, Packets<MessageReply> replies)
+            implements Settles {
+        @Override
+        public boolean from() {
+            return isProposed(proposals);
+        }
+
+        @Override
+        public boolean to() {
+            return isReplied(replies);
         }
     }
 

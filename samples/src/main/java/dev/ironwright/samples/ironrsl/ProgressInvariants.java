@@ -165,10 +165,8 @@ interface ProgressInvariants {
             implements Invariant {
         @Override
         public boolean holds() {
-            return replicas.states()
-                            .allMatch(it -> LivenessContracts.hasValidTable(it.executor().app()))
-                    && supplies.messages()
-                            .allMatch(it -> LivenessContracts.hasValidTable(it.app()));
+            return replicas.states().allMatch(it -> TableTerms.hasValidTable(it.executor().app()))
+                    && supplies.messages().allMatch(it -> TableTerms.hasValidTable(it.app()));
         }
     }
 

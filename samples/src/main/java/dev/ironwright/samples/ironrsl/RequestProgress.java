@@ -152,28 +152,7 @@ interface RequestProgress {
         }
     }
 
-    /// A proposed request gets a reply.
-    @Proof(
-            uses = {
-                StableView.class,
-                LivenessTheorems.ProposalIsExecuted.class,
-                ExecutedProposalIsReplied.class,
-                LogsAreBounded.class
-            })
-    record ProposalIsReplied(Packets<Message2a> proposals, Packets<MessageReply> replies)
-            implements Settles {
-        @Override
-        public boolean from() {
-            return isProposed(proposals);
-        }
-
-        @Override
-        public boolean to() {
-            return isReplied(replies);
-        }
-    }
-
-    /// The client receives it.
+    /// The client receives a reply that has been sent.
     @Proof(uses = TakePart.class)
     record ReplyArrives(At<Client> client, Packets<MessageReply> replies) implements Settles {
         @Override

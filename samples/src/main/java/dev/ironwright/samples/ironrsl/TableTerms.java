@@ -110,4 +110,18 @@ interface TableTerms {
                 && (!(once.app() instanceof Sessions it)
                         || hasOnlyFirst(it.replies(), once.clients()));
     }
+
+    /// The representation invariant: an application, or its tables around it.
+    @Opaque
+    static boolean hasValidTable(Application.State state) {
+        return isPlain(state)
+                || state instanceof Application.Once once
+                        && once.clients() > 0
+                        && isValid(once.latest(), false)
+                        && isValid(once.earlier(), false)
+                        && (isPlain(once.app())
+                                || once.app() instanceof Application.Sessions it
+                                        && it.capacity() == once.clients()
+                                        && isTable(it));
+    }
 }

@@ -1,8 +1,5 @@
 package dev.ironwright.samples.multipaxos;
 
-import static dev.ironwright.samples.multipaxos.StableLeader.ballot;
-import static dev.ironwright.samples.multipaxos.StableLeader.goes;
-
 import dev.ironwright.protocols.*;
 import dev.ironwright.samples.multipaxos.MultiPaxos.Bounds;
 import dev.ironwright.samples.multipaxos.MultiPaxosLemmas.LeaderOwnsItsBallot;
@@ -11,6 +8,20 @@ import dev.ironwright.samples.multipaxos.PaxosMessage.*;
 /// The invariants that [StableLeader] needs. Most state that a packet was sent.
 @ProofOnly
 interface ProgressInvariants {
+
+    @Opaque(arbitrary = true)
+    static int ballot() {
+        return 1;
+    }
+
+    @Opaque(arbitrary = true)
+    static boolean isLive(HostId host) {
+        return host.index() != 2;
+    }
+
+    static boolean goes(Packet<?> packet, At<?> source, At<?> destination) {
+        return packet.source().equals(source.id()) && packet.destination().equals(destination.id());
+    }
 
     /// No ballot is higher than those of all leaders.
     @Proof(uses = LeaderOwnsItsBallot.class)

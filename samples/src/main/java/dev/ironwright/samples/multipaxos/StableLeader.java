@@ -1,5 +1,9 @@
 package dev.ironwright.samples.multipaxos;
 
+import static dev.ironwright.samples.multipaxos.ProgressInvariants.ballot;
+import static dev.ironwright.samples.multipaxos.ProgressInvariants.goes;
+import static dev.ironwright.samples.multipaxos.ProgressInvariants.isLive;
+
 import dev.ironwright.protocols.*;
 import dev.ironwright.samples.multipaxos.MultiPaxos.Bounds;
 import dev.ironwright.samples.multipaxos.MultiPaxosLemmas.LeaderOwnsItsBallot;
@@ -14,23 +18,10 @@ import dev.ironwright.samples.multipaxos.Safety.VotesAreProposed;
 
 /// The proof that Multi-Paxos decides every slot under a stable leader.
 ///
-/// The proof covers every ballot and every set of live hosts. `liveness` uses those below.
+/// The proof covers every ballot and every set of live hosts. `liveness` uses those in
+/// [ProgressInvariants].
 @ProofOnly
 interface StableLeader {
-
-    @Opaque(arbitrary = true)
-    static int ballot() {
-        return 1;
-    }
-
-    @Opaque(arbitrary = true)
-    static boolean isLive(HostId host) {
-        return host.index() != 2;
-    }
-
-    static boolean goes(Packet<?> packet, At<?> source, At<?> destination) {
-        return packet.source().equals(source.id()) && packet.destination().equals(destination.id());
-    }
 
     static boolean isStable(At<Leader> leader) {
         return isLive(leader.id()) && leader.state().ballot() == ballot();

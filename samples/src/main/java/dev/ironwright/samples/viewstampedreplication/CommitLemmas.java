@@ -25,7 +25,8 @@ import dev.ironwright.samples.viewstampedreplication.ViewLemmas.*;
 /// 4. This file: every commit number and every reply goes back to a Commit message, so part 3
 ///    applies to it.
 ///
-/// A lemma may use later ones, because it assumes them only in the state before a step.
+/// State transfer makes part 2 depend on this part, so this file names those premises. That is
+/// sound, because a lemma assumes others only in the state before a step.
 /// [RecoveryLemmas] extends the proof to crashes, for a corrected recovery.
 @ProofOnly
 @Theorem(
@@ -67,6 +68,14 @@ import dev.ironwright.samples.viewstampedreplication.ViewLemmas.*;
             OnePrimaryPerView.class,
             ViewstampIsUnique.class,
             PrepareFollowsStart.class
+        })
+@Proof(
+        of = ReplicaHasEntries.class,
+        during = StateTransfer.ReceiveNewState.class,
+        uses = {
+            TransferHasEntries.class,
+            TransferFollowsStart.class,
+            CommitLemmas.ExecutedSurvives.class
         })
 @Proof(of = NormalOperation.CommitNext.class, uses = CommitWithinLog.class)
 interface CommitLemmas {

@@ -140,13 +140,6 @@ interface LogLemmas {
     /// the committed operations of an earlier view, so this lemma needs the conclusion of the
     /// proof.
     @Proof(uses = StatusMatchesViews.class)
-    @Proof(
-            during = StateTransfer.ReceiveNewState.class,
-            uses = {
-                TransferHasEntries.class,
-                TransferFollowsStart.class,
-                CommitLemmas.ExecutedSurvives.class
-            })
     record ReplicaHasEntries(
             At<Replica> replica, Packets<StartView> starts, Packets<Prepare> prepares)
             implements Invariant {
