@@ -9,6 +9,7 @@ import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.protocols.generator.GenerationException;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.runtime.HostCode;
+import dev.ironwright.runtime.internal.host.CodeDigest;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,6 +115,29 @@ class CompatibleCodeTest {
             assertRejectedWithoutChanges(cluster, compile("", ORIGINAL_SUM), "code has changed");
             cluster.start(declaredCode, Map.of());
             assertEquals("8", cluster.ask("1"));
+        }
+    }
+
+    @Test
+    void declarationMayNameTheDigestsOfTheModelAlone() throws IOException {
+        var earlier = CodeDigest.of(compile("", ORIGINAL_SUM)).orElseThrow();
+        var current = CodeDigest.of(compile("", REFACTORED_SUM)).orElseThrow();
+        assertEquals(earlier.machine(), current.machine());
+        var declaration =
+                "@CompatibleCode(current = \"%s\", earlier = \"%s\")"
+                        .formatted(current.model(), earlier.model());
+        try (var cluster = crashedOriginalCluster(1)) {
+            assertRejectedWithoutChanges(
+                    cluster,
+                    compile("", REFACTORED_SUM),
+                    "Only the model has changed (its digest is %s, was %s)."
+                            .formatted(current.model(), earlier.model()));
+            assertRejectedWithoutChanges(
+                    cluster,
+                    compile(declaration, "amount + self.total() + 0 * amount"),
+                    "code has changed");
+            cluster.start(compile(declaration, REFACTORED_SUM), Map.of());
+            assertEquals("7", cluster.ask("2"));
         }
     }
 

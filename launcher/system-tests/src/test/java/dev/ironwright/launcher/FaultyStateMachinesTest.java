@@ -11,7 +11,7 @@ import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.HostCode;
-import dev.ironwright.runtime.internal.host.CodeDigest;
+import dev.ironwright.runtime.internal.host.ReleasedDigest;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -158,7 +158,7 @@ class FaultyStateMachinesTest {
         var edited = app(source.replace("println(1)", "println(2)"));
         try (var cluster = new SteppedCluster(folder, original, 1)) {
             cluster.identityOverrides =
-                    Map.of("code", CodeDigest.ofWholeClasses(original.getClass()));
+                    Map.of("code", ReleasedDigest.ofWholeClasses(original.getClass()));
             cluster.start(original, CUSTOM);
             assertEquals("1", cluster.ask("add"));
             cluster.kill();

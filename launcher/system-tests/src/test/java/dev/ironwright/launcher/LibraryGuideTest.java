@@ -10,7 +10,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.io.Resources;
 
 import dev.ironwright.runtime.HostCode;
-import dev.ironwright.runtime.internal.host.CodeDigest;
+import dev.ironwright.runtime.internal.host.ReleasedDigest;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -277,7 +277,7 @@ class LibraryGuideTest {
         try (var loader = new URLClassLoader(classes, HostCode.class.getClassLoader())) {
             var server = loader.loadClass("ironrsl.IronRslServer").asSubclass(HostCode.class);
             assertTrue(
-                    CodeDigest.identifies(
+                    ReleasedDigest.identifies(
                             "8734327d28900d67", server.getConstructor().newInstance()));
         }
     }

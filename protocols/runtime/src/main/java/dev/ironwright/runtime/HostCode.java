@@ -1,6 +1,6 @@
 package dev.ironwright.runtime;
 
-import dev.ironwright.runtime.internal.host.CodeDigest;
+import dev.ironwright.runtime.internal.host.ReleasedDigest;
 
 import java.io.IOException;
 import java.util.List;
@@ -39,7 +39,7 @@ public interface HostCode {
     /// Identifies the code. Only code with the same digest may be a peer. A journal may also be
     /// replayed by [compatible code][#compatibleCodeDigests].
     default String codeDigest() {
-        return CodeDigest.of(getClass());
+        return ReleasedDigest.of(getClass());
     }
 
     /// Maps the digests of earlier code to the digest of the code that behaves identically. An

@@ -1,5 +1,6 @@
 package dev.ironwright.runtime;
 
+import dev.ironwright.runtime.internal.host.CodeDigest;
 import dev.ironwright.runtime.internal.host.TickRange;
 import dev.ironwright.runtime.internal.io.LargeStack;
 import dev.ironwright.runtime.internal.machine.MachineFormat;
@@ -78,6 +79,7 @@ public record HostSetup(
                 .forEach((name, value) ->
                         identityProperties.put(IdentityKeys.PARAMETER_PREFIX + name, value));
         identityProperties.put(IdentityKeys.CODE_DIGEST, code.codeDigest());
+        CodeDigest.of(code).ifPresent(it -> it.addTo(identityProperties));
         code.clockEpoch()
                 .filter(year -> year != TickRange.DEFAULT.year())
                 .ifPresent(

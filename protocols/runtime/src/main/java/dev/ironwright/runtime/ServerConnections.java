@@ -1,6 +1,6 @@
 package dev.ironwright.runtime;
 
-import dev.ironwright.runtime.internal.host.CodeDigest;
+import dev.ironwright.runtime.internal.host.ReleasedDigest;
 import dev.ironwright.runtime.internal.net.CloseReason;
 import dev.ironwright.runtime.internal.net.Connection;
 import dev.ironwright.runtime.internal.net.ConnectionRegistry;
@@ -248,7 +248,7 @@ public final class ServerConnections implements Executor, AutoCloseable {
         var hostCode = code.orElseThrow();
         return !ExportedSchema.of(hostCode.getClass()).matchesServersWithoutSchema()
                 && hostCode.compatibleCodeDigests().values().stream()
-                        .noneMatch(digest -> CodeDigest.identifies(digest, hostCode));
+                        .noneMatch(digest -> ReleasedDigest.identifies(digest, hostCode));
     }
 
     /// The client's side of the connection to one server.

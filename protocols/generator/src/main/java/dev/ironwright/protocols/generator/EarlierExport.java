@@ -12,7 +12,7 @@ import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.TextFile;
 import dev.ironwright.protocols.loader.internal.source.SourceReader;
 import dev.ironwright.protocols.model.MistakeException;
-import dev.ironwright.runtime.internal.host.CodeDigest;
+import dev.ironwright.runtime.internal.host.ReleasedDigest;
 import dev.ironwright.runtime.internal.schema.Schema;
 
 import java.io.IOException;
@@ -100,7 +100,7 @@ final class EarlierExport {
         files.addAll(generatedFilesIn("src/main/resources/"));
         var project = new GeneratedProject("earlier", files, Map.of(), Map.of(), Map.of());
         try {
-            return codeDigestOf(project, CodeDigest::ofWholeClasses);
+            return codeDigestOf(project, ReleasedDigest::ofWholeClasses);
         } catch (GenerationException _) {
             return "unknown"; // An edited class needs the user's code.
         }

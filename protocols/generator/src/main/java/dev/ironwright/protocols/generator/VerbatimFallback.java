@@ -2,7 +2,7 @@ package dev.ironwright.protocols.generator;
 
 import dev.ironwright.protocols.generator.internal.equivalence.CodeProof;
 import dev.ironwright.protocols.model.Model;
-import dev.ironwright.runtime.internal.host.CodeDigest;
+import dev.ironwright.runtime.internal.host.ReleasedDigest;
 
 import java.util.HashSet;
 import java.util.List;
@@ -56,8 +56,8 @@ record VerbatimFallback(
         if (project.server().isEmpty()) {
             return project;
         }
-        var earlier = '"' + EarlierExport.codeDigestOf(translated, CodeDigest::of) + '"';
-        var current = '"' + EarlierExport.codeDigestOf(project, CodeDigest::of) + '"';
+        var earlier = '"' + EarlierExport.codeDigestOf(translated, ReleasedDigest::of) + '"';
+        var current = '"' + EarlierExport.codeDigestOf(project, ReleasedDigest::of) + '"';
         var entry = "Map.entry(%s, %s)".formatted(earlier, current);
         var path = "src/main/java/" + project.server().get().replace('.', '/') + ".java";
         return project.withText(

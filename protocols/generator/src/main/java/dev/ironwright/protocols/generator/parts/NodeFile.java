@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// Generates the class that starts a server of one role inside an application.
 ///
 /// The server class must not refer to it, or it would become part of the code digest. Released
-/// digests may cover it, so the runtime's `NodeAdditions` must list each change to its code.
+/// digests may cover it, so a change to its code can make a server reject their journals.
 record NodeFile(HostAdapterFile adapter) {
 
     private static final Set<String> METHOD_NAMES =

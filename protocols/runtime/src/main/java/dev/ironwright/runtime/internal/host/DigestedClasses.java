@@ -10,7 +10,6 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.constantpool.ClassEntry;
-import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.reflect.AccessFlag;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Reads the class files that a [CodeDigest] may cover, by their internal names. It omits the JDK,
+/// Reads the class files that a [CodeDescription] may cover, by their internal names. It omits the JDK,
 /// the runtime and the runtime's collection and network libraries.
 final class DigestedClasses {
 
@@ -43,11 +42,16 @@ final class DigestedClasses {
                     ClassFile.DebugElementsOption.DROP_DEBUG,
                     ClassFile.LineNumbersOption.DROP_LINE_NUMBERS);
 
+    private final CodeDescription.Omissions omissions;
     private final String supportPackage;
     private final List<Class<?>> resourceOwners = new ArrayList<>();
     private final Map<String, Optional<ClassModel>> classesByName = new HashMap<>();
 
-    DigestedClasses(Class<?> serverClass, List<Class<?>> applicationRoots) {
+    DigestedClasses(
+            Class<?> serverClass,
+            List<Class<?>> applicationRoots,
+            CodeDescription.Omissions omissions) {
+        this.omissions = omissions;
         supportPackage = serverClass.getPackageName().replace('.', '/') + "/runtime/";
         resourceOwners.add(serverClass);
         applicationRoots.stream()
@@ -70,19 +74,14 @@ final class DigestedClasses {
     }
 
     /// Returns the classes in the constant pool, which include the enclosing and nested ones.
-    static List<String> namedBy(ClassModel type) {
+    List<String> namedBy(ClassModel type) {
         var names = new ArrayList<String>();
         for (var entry : type.constantPool()) {
             if (entry instanceof ClassEntry named) {
                 names.add(named.asInternalName());
             }
         }
-        for (var entry : type.constantPool()) {
-            if (entry instanceof MemberRefEntry it && NodeAdditions.isLibraryMethod(it)) {
-                names.remove(it.owner().asInternalName());
-            }
-        }
-        names.removeAll(OperatorMethods.classesOnlyUsedIn(type));
+        omissions.removeReferences(type, names);
         return names;
     }
 

@@ -34,7 +34,8 @@ public final class NondeterministicCalls {
 
     private static List<String> warningsFor(Class<?> serverClass, List<Class<?>> roots) {
         var names = roots.stream().map(DigestedClasses::nameOf).toList();
-        var code = new ReachableCode(new DigestedClasses(serverClass, roots), Set.of(), names);
+        var classes = new DigestedClasses(serverClass, roots, CodeDescription.Omissions.NONE);
+        var code = new ReachableCode(classes, Set.of(), names);
         var warnings = new TreeSet<String>();
         for (var method : code.methods()) {
             var caller = MethodReferences.Member.of(method);

@@ -71,7 +71,7 @@ final class ReachableCode {
     private void addReflectiveTargets(ClassModel type) {
         type.methods().forEach(this::addMethod);
         var name = DigestedClasses.nameOf(type);
-        DigestedClasses.namedBy(type).stream()
+        classes.namedBy(type).stream()
                 .filter(other -> !name.startsWith(other + "$"))
                 .forEach(this::addType);
     }
@@ -133,7 +133,7 @@ final class ReachableCode {
             classes.methodsFor(call).forEach(this::addMethod);
             if (REFLECTION.matcher(call.owner() + "#" + call.name()).lookingAt()) {
                 usesReflection = true;
-                DigestedClasses.namedBy(method.parent().orElseThrow()).forEach(this::addType);
+                classes.namedBy(method.parent().orElseThrow()).forEach(this::addType);
             }
         }
     }

@@ -8,9 +8,9 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
-/// Lets a built-in service keep its [CodeDigest] after a refactoring. See decision 0122.
+/// Lets a built-in service keep its [ReleasedDigest] after the refactorings up to 0.4.0. See
+/// decision 0122.
 ///
 /// @param table for each refactored source file, `FILE.current` has the digests of its new and
 ///   changed methods, and `FILE.earlier` has a line for each method that they replace
@@ -22,8 +22,6 @@ public record Refactorings(Properties table, String packagePath) {
 
     static final String CURRENT = ".current";
     static final String EARLIER = ".earlier";
-
-    private static final String ANY_PACKAGE = "~/";
 
     static Refactorings of(Class<?> serverClass) {
         var name = serverClass.getPackageName() + ".runtime." + CLASS_NAME;
@@ -37,7 +35,7 @@ public record Refactorings(Properties table, String packagePath) {
             throw new IllegalStateException(
                     name + " was edited; delete it and generate it again", e);
         }
-        return new Refactorings(table, serverClass.getPackageName().replace('.', '/') + "/");
+        return new Refactorings(table, CodeDescription.packagePathOf(serverClass));
     }
 
     /// Returns the descriptions of the methods before the refactorings. A refactoring is undone
@@ -58,7 +56,9 @@ public record Refactorings(Properties table, String packagePath) {
             if (refactored.size() == digests.size()) {
                 refactored.forEach(result::remove);
                 var earlier = table.getProperty(file + EARLIER, "");
-                earlier.replace(ANY_PACKAGE, packagePath).lines().forEach(result::add);
+                earlier.replace(CodeDescription.ANY_PACKAGE, packagePath)
+                        .lines()
+                        .forEach(result::add);
             }
         }
         return result;
@@ -66,6 +66,6 @@ public record Refactorings(Properties table, String packagePath) {
 
     /// Returns a description as the table has it, which is the same for every `--package`.
     String withoutPackage(String description) {
-        return description.replaceAll("(?<![a-z/])" + Pattern.quote(packagePath), ANY_PACKAGE);
+        return CodeDescription.withoutPackage(description, packagePath);
     }
 }

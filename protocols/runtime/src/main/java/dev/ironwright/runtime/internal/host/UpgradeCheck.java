@@ -118,7 +118,16 @@ public record UpgradeCheck(
 
     boolean isOwnCode(Map<String, String> properties) {
         var digest = properties.get(IdentityKeys.CODE_DIGEST);
-        return digest == null || behavesLike(digest);
+        return digest == null
+                || behavesLike(digest)
+                || CodeDigest.in(properties).filter(this::behavesLike).isPresent();
+    }
+
+    private boolean behavesLike(CodeDigest stored) {
+        var declarations = setup.code().compatibleCodeDigests();
+        return CodeDigest.of(setup.code())
+                .filter(it -> it.behavesLike(stored, declarations))
+                .isPresent();
     }
 
     /// Returns whether this code has the given digest or is declared compatible with it.
@@ -128,7 +137,7 @@ public record UpgradeCheck(
     }
 
     private boolean isThisCode(String codeDigest) {
-        return CodeDigest.identifies(codeDigest, setup.code());
+        return ReleasedDigest.identifies(codeDigest, setup.code());
     }
 
     /// Rejects replaying a journal through code that may behave differently from its writer.
@@ -145,13 +154,21 @@ public record UpgradeCheck(
         }
         var storedDigest = storedProperties.getOrDefault(IdentityKeys.CODE_DIGEST, "");
         throw new IOException(
-                "the code has changed (digest %s, was %s), and replaying the journal through it could change acknowledged results. Start %s with the previous code, stop it with SIGTERM, then upgrade. %s"
+                "the code has changed (digest %s, was %s), and replaying the journal through it could change acknowledged results. Start %s with the previous code, stop it with SIGTERM, then upgrade. %s %s"
                         .formatted(
                                 currentProperties.get(IdentityKeys.CODE_DIGEST),
                                 storedDigest,
                                 setup.self(),
-                                compatibilityAdvice(storedDigest))
+                                compatibilityAdvice(storedDigest),
+                                describeChangedPart())
                         .strip());
+    }
+
+    private String describeChangedPart() {
+        var stored = CodeDigest.in(storedProperties);
+        return CodeDigest.in(currentProperties)
+                .flatMap(current -> stored.map(current::describeChangeFrom))
+                .orElse("");
     }
 
     private String compatibilityAdvice(String storedDigest) {

@@ -4,6 +4,11 @@ package dev.ironwright.runtime.internal.schema;
 public final class IdentityKeys {
 
     public static final String CODE_DIGEST = "code";
+
+    /// The version and the parts of the code digest. Earlier releases accept an unknown key only
+    /// with this prefix.
+    public static final String CODE_PARTS = "upgrade code parts";
+
     public static final String PARAMETER_PREFIX = "parameter ";
 
     /// Absent for the default epoch.

@@ -103,7 +103,7 @@ class ApplicationDigestTest {
             for (var name : rootNames) {
                 roots.add(loader.loadClass(name));
             }
-            return CodeDigest.of(loader.loadClass("Server"), roots);
+            return ReleasedDigest.of(loader.loadClass("Server"), roots);
         }
     }
 
@@ -159,7 +159,8 @@ class ApplicationDigestTest {
     @Test
     void digestOfEarlierReleasesIsReproduced() throws Exception {
         try (var loader = load(SOURCE)) {
-            assertEquals("ad77d681f21e72e4", CodeDigest.ofWholeClasses(loader.loadClass("Server")));
+            assertEquals(
+                    "ad77d681f21e72e4", ReleasedDigest.ofWholeClasses(loader.loadClass("Server")));
         }
     }
 }

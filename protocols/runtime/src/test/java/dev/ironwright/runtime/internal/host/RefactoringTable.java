@@ -56,7 +56,7 @@ final class RefactoringTable {
     private static Set<String> describe(String server, Path classes) throws Exception {
         try (var loader = new URLClassLoader(new URL[] {classes.toUri().toURL()})) {
             var type = loader.loadClass(server);
-            return CodeDigest.describeModel(type).stream()
+            return ReleasedDigest.describeModel(type).stream()
                     .map(Refactorings.of(type)::withoutPackage)
                     .collect(Collectors.toSet());
         }

@@ -74,7 +74,7 @@ class RefactoringsTest {
             throws Exception {
         URL[] classes = {compile(packageName, source, tableText).toUri().toURL()};
         try (var loader = new URLClassLoader(classes)) {
-            return CodeDigest.of(loader.loadClass(packageName + ".Server"));
+            return ReleasedDigest.of(loader.loadClass(packageName + ".Server"));
         }
     }
 
