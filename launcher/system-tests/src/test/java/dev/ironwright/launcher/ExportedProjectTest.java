@@ -269,10 +269,26 @@ class ExportedProjectTest {
     }
 
     @Test
+    void exportHasAMavenWrapperUnlessTheUserHasAddedOne() throws IOException {
+        assertEquals(0, generate(MODEL).exit());
+        assertTrue(Files.isExecutable(project().resolve("mvnw")));
+        assertContains(read(".mvn/wrapper/maven-wrapper.properties"), "distributionUrl=");
+        assertContains(read("README.md"), "./mvnw package");
+
+        Files.writeString(
+                project().resolve(".ironwright-generated"),
+                read(".ironwright-generated").replaceAll(".*  mvnw\n", ""));
+        Files.writeString(project().resolve("mvnw"), "mine");
+        var run = generate(MODEL);
+        assertEquals(0, run.exit(), run::toString);
+        assertEquals("mine", read("mvnw"));
+    }
+
+    @Test
     void sampleWithoutClientsIsADemonstrationAndIncludesItsModel() throws IOException {
         var run = Run.of("generate", "lock", "--out", project().toString());
         assertEquals(0, run.exit(), run::toString);
-        assertContains(read("README.md"), "only a demonstration");
+        assertContains(read("README.md"), "only a demonstration", "new HostId(\"host\", 2));");
         assertFalse(read("README.md").contains("request TEXT"));
         assertContains(read("model-sources/dev/ironwright/samples/lock/Lock.java"), "class Lock");
     }

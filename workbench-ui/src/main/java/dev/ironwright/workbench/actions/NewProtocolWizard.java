@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.actions;
 
 import dev.ironwright.invariants.report.Version;
-import dev.ironwright.protocols.generator.project.MavenWrapper;
+import dev.ironwright.protocols.generator.parts.MavenWrapper;
 import dev.ironwright.protocols.generator.project.NewProject;
 import dev.ironwright.protocols.generator.project.ProjectName;
 import dev.ironwright.protocols.generator.project.Template;

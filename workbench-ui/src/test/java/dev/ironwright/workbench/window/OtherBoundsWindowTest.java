@@ -140,7 +140,7 @@ class OtherBoundsWindowTest {
                     Fx.call(() ->
                             ((TextArea) window.node("#export-commands .text-area")).getText());
             assertTrue(
-                    commands.contains(project.toString()) && commands.contains("\nmvn package"),
+                    commands.contains(project.toString()) && commands.contains("\n./mvnw package"),
                     commands);
             window.click("#export-trace");
             window.await(window.model().pageProperty(), Page.TRACE::equals);

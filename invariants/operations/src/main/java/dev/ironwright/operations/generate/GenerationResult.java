@@ -97,9 +97,12 @@ public record GenerationResult(
             List<String> hostPaths) {
 
         static WrittenProject of(GeneratedProject project, Path folder) {
+            var shell = Shell.current();
             var commands =
                     new ArrayList<>(
-                            List.of(Shell.current().changeDirectory(folder), "mvn package"));
+                            List.of(
+                                    shell.changeDirectory(folder),
+                                    shell.localScript("mvnw") + " package"));
             project.file("README.md").stream()
                     .flatMap(readme -> readme.text().lines())
                     .filter(line -> line.startsWith("java -jar "))

@@ -1,6 +1,7 @@
 package dev.ironwright.protocols.generator;
 
 import dev.ironwright.protocols.generator.cells.Target;
+import dev.ironwright.protocols.generator.parts.MavenWrapper;
 import dev.ironwright.protocols.generator.parts.Readme;
 import dev.ironwright.protocols.generator.parts.RepositoryFiles;
 
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,21 +126,20 @@ public record GeneratedProject(
         return new GeneratedProject(name, allFiles, actions, hosts, types);
     }
 
-    /// Returns a copy without a `.gitignore` if the user has put one into the folder.
-    /// For internal use; this member is not public API.
+    /// Returns a copy without the `.gitignore` and the files of the Maven Wrapper that the user has
+    /// put into the folder. For internal use; this member is not public API.
     public GeneratedProject withoutOwnGitignoreOf(Path folder) {
-        var path = RepositoryFiles.GITIGNORE;
+        var ownPaths = new HashSet<>(MavenWrapper.texts().keySet());
+        ownPaths.add(RepositoryFiles.GITIGNORE);
         try {
-            if (!Files.exists(folder.resolve(path))
-                    || new ProjectWriter(folder).generatedPaths().contains(path)) {
-                return this;
-            }
+            ownPaths.removeIf(path -> !Files.exists(folder.resolve(path)));
+            ownPaths.removeAll(new ProjectWriter(folder).generatedPaths());
         } catch (IOException e) {
             throw new GenerationException(
                     "cannot read the generated project in %s: %s".formatted(folder, e.getMessage()),
                     e);
         }
-        var otherFiles = files.stream().filter(file -> !file.path().equals(path)).toList();
+        var otherFiles = files.stream().filter(file -> !ownPaths.contains(file.path())).toList();
         return new GeneratedProject(name, otherFiles, actions, hosts, types);
     }
 

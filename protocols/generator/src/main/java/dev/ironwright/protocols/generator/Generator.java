@@ -105,7 +105,8 @@ public final class Generator {
                             ProjectConverter.toGeneratedProject(
                                     modelName,
                                     generateCompilableProject(
-                                            key, modelSource, roles, instance, verbatim));
+                                            key, modelSource, roles, instance, verbatim),
+                                    instance.hosts());
             return new VerbatimFallback(model, generator, warnings).generate();
         } catch (Ungeneratable e) {
             throw new GenerationException(e.getMessage() + " (model " + modelName + ")", e);

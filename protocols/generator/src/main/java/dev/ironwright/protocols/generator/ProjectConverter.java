@@ -1,10 +1,12 @@
 package dev.ironwright.protocols.generator;
 
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.generator.parts.Project;
 import dev.ironwright.protocols.generator.parts.Readme;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /// Converts an internal [Project] to a [GeneratedProject] and adds check results to its README.
@@ -12,12 +14,14 @@ final class ProjectConverter {
 
     private ProjectConverter() {}
 
-    static GeneratedProject toGeneratedProject(String modelName, Project project) {
+    static GeneratedProject toGeneratedProject(
+            String modelName, Project project, List<HostId> hosts) {
         var files = new ArrayList<GeneratedFile>();
         project.files().forEach((path, text) -> files.add(new GeneratedFile(path, text)));
         files.set(
                 0,
-                new GeneratedFile("README.md", project.readme().text(uncheckedNotice(modelName))));
+                new GeneratedFile(
+                        "README.md", project.readme().text(uncheckedNotice(modelName), hosts)));
         var methodsByAction = new LinkedHashMap<String, ActionMethod>();
         project.methods()
                 .forEach((actionName, method) ->

@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.generator;
 
+import dev.ironwright.protocols.generator.parts.MavenWrapper;
 import dev.ironwright.protocols.internal.LineEndings;
 import dev.ironwright.protocols.loader.internal.source.SourceReader;
 
@@ -129,6 +130,7 @@ record ProjectWriter(Path projectFolder) {
                 }
             }
             writeManifest(newEntries);
+            MavenWrapper.makeExecutable(projectFolder);
         } catch (IOException e) {
             throw new GenerationException(
                     ("cannot write the generated project to %s: %s; check the"

@@ -143,6 +143,7 @@ public final class Projects {
                         List.copyOf(textsByPath.values()),
                         serverClassName());
         textsByPath.put("pom.xml", pom.pomXml());
+        textsByPath.putAll(MavenWrapper.texts());
         textsByPath.put(
                 RepositoryFiles.GITIGNORE,
                 RepositoryFiles.gitignoreText(serverClassName().isPresent()));

@@ -1,6 +1,8 @@
 package dev.ironwright.protocols.generator.parts;
 
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.steps.Names;
 import dev.ironwright.protocols.generator.steps.StartText;
 
@@ -153,6 +155,11 @@ public record Readme(
     ///
     /// @param checkSummary how the code was checked, in Markdown
     public String text(String checkSummary) {
+        return text(checkSummary, Values.map(hosts, it -> new HostId(roleName(it), 0)));
+    }
+
+    /// Like [#text(String)], with an example that has the given hosts.
+    public String text(String checkSummary, List<HostId> hostIds) {
         var markdownBlocks = new ArrayList<String>();
         markdownBlocks.add("# " + title);
         markdownBlocks.add(notice);
@@ -171,7 +178,7 @@ public record Readme(
         open.forEach(
                 extensionInterface -> markdownBlocks.add(extensionSection(extensionInterface)));
         markdownBlocks.add(CHECKED + checkSummary + AFTER_CHECKED);
-        markdownBlocks.add(hostUsageSection());
+        markdownBlocks.add(hostUsageSection(hostIds));
         markdownBlocks.add("## Assumptions and limits");
         markdownBlocks.add(limitsSection());
         return markdownBlocks.stream()
@@ -197,7 +204,9 @@ public record Readme(
                         .formatted(RepositoryFiles.LICENCE));
         lines.add(
                 codec.isPresent()
-                        ? "The project requires JDK 25 or later. `mvn test` runs its tests."
+                        ? "The project requires JDK 25 or later. `./mvnw test` downloads Maven and"
+                                + " runs the tests.\n"
+                                + "On Windows, type `.\\mvnw`."
                         : "The project requires JDK 25 or later.");
         return String.join("\n", lines);
     }
@@ -216,7 +225,7 @@ public record Readme(
                         extensionInterface.example());
     }
 
-    private String hostUsageSection() {
+    private String hostUsageSection(List<HostId> hostIds) {
         return """
         Hosts are passive: call their methods one at a time. A method returns `%s.taken()`, or
         `%s.skipped(reason)` if the action is disabled. Afterwards, the host's outbox contains
@@ -228,7 +237,7 @@ public record Readme(
 
         %s\
         """
-                .formatted(step, step, usageExample(), callingConventions());
+                .formatted(step, step, usageExample(hostIds), callingConventions());
     }
 
     /// Returns the README's list of rules for calling the generated action methods. Rules that
@@ -266,7 +275,7 @@ public record Readme(
     }
 
     /// Returns example code that creates a host and calls one of its actions.
-    private String usageExample() {
+    private String usageExample(List<HostId> hostIds) {
         var host =
                 hosts.stream()
                         .filter(candidateHost -> parameterlessAction(candidateHost).isPresent())
@@ -274,11 +283,10 @@ public record Readme(
                         .orElseGet(hosts::getFirst);
         var lines = new ArrayList<String>();
         var hostIdExpressions =
-                hosts.stream()
-                        .map(candidateHost ->
-                                "new HostId(\"%s\", 0)".formatted(roleName(candidateHost)))
-                        .collect(Collectors.joining(", "));
-        lines.add("var hosts = List.of(%s);".formatted(hostIdExpressions));
+                hostIds.stream()
+                        .map(it -> "new HostId(\"%s\", %s)".formatted(it.role(), it.index()))
+                        .collect(Collectors.joining(",\n        "));
+        lines.add("var hosts = List.of(\n        %s);".formatted(hostIdExpressions));
         lines.add("var self = new HostId(\"%s\", 0);".formatted(roleName(host)));
         for (var parameter : host.start().parameters()) {
             lines.add(

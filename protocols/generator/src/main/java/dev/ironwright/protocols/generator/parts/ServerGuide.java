@@ -104,7 +104,7 @@ record ServerGuide(
         ## Running the servers
 
         ```
-        mvn package
+        ./mvnw package
         java -jar %s --host %s --config cluster.conf
         ```
 

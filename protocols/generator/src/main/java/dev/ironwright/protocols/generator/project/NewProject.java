@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.generator.project;
 
+import dev.ironwright.protocols.generator.parts.MavenWrapper;
 import dev.ironwright.protocols.internal.Installation;
 
 import java.io.FileNotFoundException;

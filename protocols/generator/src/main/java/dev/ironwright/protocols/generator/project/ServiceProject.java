@@ -4,6 +4,7 @@ import com.google.common.base.Verify;
 
 import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.Generator;
+import dev.ironwright.protocols.generator.parts.MavenWrapper;
 import dev.ironwright.protocols.loader.Loader;
 
 import java.io.IOException;

@@ -1,20 +1,22 @@
-package dev.ironwright.protocols.generator.project;
+package dev.ironwright.protocols.generator.parts;
 
-import java.io.IOException;
+import dev.ironwright.protocols.generator.source.SharedSources;
+
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// The unmodified Apache Maven Wrapper, with which a new project builds without an installed
-/// Maven.
+/// The unmodified Apache Maven Wrapper, with which a new or exported project builds without an
+/// installed Maven.
 public final class MavenWrapper {
 
+    private static final String RESOURCES = "/dev/ironwright/protocols/generator/project/wrapper/";
     private static final String SCRIPT = "mvnw";
 
     private MavenWrapper() {}
 
     /// Returns the text of each file, by its path in the project.
-    static Map<String, String> texts() throws IOException {
+    public static Map<String, String> texts() {
         var textsByPath = new LinkedHashMap<String, String>();
         textsByPath.put(SCRIPT, read(SCRIPT));
         textsByPath.put("mvnw.cmd", read("mvnw.cmd"));
@@ -28,7 +30,7 @@ public final class MavenWrapper {
         var _ = projectFolder.resolve(SCRIPT).toFile().setExecutable(true, false);
     }
 
-    private static String read(String fileName) throws IOException {
-        return NewProject.readTemplateFile("wrapper/" + fileName);
+    private static String read(String fileName) {
+        return SharedSources.readResource(RESOURCES + fileName);
     }
 }
