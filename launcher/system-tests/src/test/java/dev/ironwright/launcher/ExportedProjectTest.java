@@ -269,6 +269,27 @@ class ExportedProjectTest {
     }
 
     @Test
+    void exceptionNamesItsPacketAndItsLineEvenBeyondTheBounds() throws IOException {
+        var source =
+                MODEL.replace(
+                                "Bounds(Parameters parameters)",
+                                "Bounds(Parameters parameters, @Default(\"1\") int nodes)")
+                        .replace("Node.class, 1,", "Node.class, bounds.nodes(),")
+                        .replace(
+                                "/ parameters.divisor()",
+                                "/ (parameters.divisor() - at.index() / 3)");
+        var export = generate(source, "--no-simulation");
+        assertEquals(0, export.exit(), export::toString);
+        assertContains(
+                export.out().replaceAll("\\s+", " "),
+                "the model fails at Store.java:31: a step threw");
+
+        var check = Run.of("check", folder.resolve("Store.java").toString(), "--set", "nodes=4");
+        assertEquals(75, check.exit(), check::toString);
+        assertContains(check.out(), "action: Write received Put[id=1, value=7] from caller0");
+    }
+
+    @Test
     void exportHasAMavenWrapperUnlessTheUserHasAddedOne() throws IOException {
         assertEquals(0, generate(MODEL).exit());
         assertTrue(Files.isExecutable(project().resolve("mvnw")));

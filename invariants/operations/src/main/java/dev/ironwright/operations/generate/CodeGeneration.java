@@ -239,7 +239,8 @@ public record CodeGeneration(
         var conformance =
                 Conformance.check(
                         loadedModel, branches.target(), stepCollector.collectedSteps(), isEdited);
-        var samples = new SampledComparison(report, branches, isEdited, control);
+        var samples =
+                new SampledComparison(report, loadedModel.sources(), branches, isEdited, control);
         if (conformance.passed()) {
             var difference = samples.run(project.server().map(_ -> serverSettings));
             difference.ifPresent(document::addSampledDifference);

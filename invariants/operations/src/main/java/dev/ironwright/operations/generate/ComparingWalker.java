@@ -15,6 +15,7 @@ import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.generator.cells.Comparison;
 import dev.ironwright.protocols.generator.internal.coverage.BranchCoverage;
 import dev.ironwright.protocols.generator.source.Ungeneratable;
+import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Cell;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
@@ -60,6 +61,7 @@ final class ComparingWalker {
     private final RandomSteps randomSteps;
     private final Comparison comparison;
     private final BranchCoverage coverage;
+    private final Sources sources;
     private final Control control;
     private final SplittableRandom random;
     private final int budget;
@@ -73,7 +75,13 @@ final class ComparingWalker {
     private boolean isCostly;
     private long work;
 
-    ComparingWalker(Instance instance, BranchCoverage coverage, Control control, int seed) {
+    ComparingWalker(
+            Instance instance,
+            BranchCoverage coverage,
+            Sources sources,
+            Control control,
+            int seed) {
+        this.sources = sources;
         random = new SplittableRandom(seed);
         budget = Math.min(MAX_WORK, MIN_WORK + WORK_PER_MEASURED_BRANCH * coverage.branchCount());
         tables = new Tables(instance, Optimizations.TABLES);
@@ -114,7 +122,7 @@ final class ComparingWalker {
             try {
                 initial.draw(random).ifPresent(it -> walk(initial.encode(it), length));
             } catch (MistakeException e) {
-                addProblem(describe(e));
+                addProblem(describe(e, sources));
             }
             work += WORK_PER_WALK;
         }
@@ -132,10 +140,16 @@ final class ComparingWalker {
                 isCostly);
     }
 
-    static String describe(Throwable failure) {
-        return failure instanceof MistakeException error
-                ? "the model fails: " + error.mistake().what()
-                : Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+    static String describe(Throwable failure, Sources sources) {
+        if (!(failure instanceof MistakeException exception)) {
+            return Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        }
+        var error = exception.mistake();
+        var location =
+                sources.locate(error.site())
+                        .map(span -> " at " + span.file().name() + ":" + span.firstLine())
+                        .orElse("");
+        return "the model fails" + location + ": " + error.what();
     }
 
     private void addProblem(String text) {
@@ -189,7 +203,7 @@ final class ComparingWalker {
                 enabledActions.add(cell.action().getClass().getSimpleName());
             }
         } catch (IllegalStateException | Ungeneratable e) {
-            addProblem(describe(e));
+            addProblem(describe(e, sources));
         }
         long branches = coverage.executionCount() - branchesBefore;
         work += branches / BRANCHES_PER_UNIT;

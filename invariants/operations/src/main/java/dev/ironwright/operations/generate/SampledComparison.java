@@ -6,6 +6,7 @@ import dev.ironwright.explorer.steps.Watchdog;
 import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.internal.coverage.BranchCoverage;
+import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ final class SampledComparison {
     private static final List<Integer> LARGE_SIZES = List.of(10, 21);
 
     private final Report report;
+    private final Sources sources;
     private final SampleBounds bounds;
     private final BranchCoverage coverage;
     private final boolean isEdited;
@@ -33,7 +35,13 @@ final class SampledComparison {
     private final List<ComparingWalker.Result> results = new ArrayList<>();
     private final List<ComparisonCoverage.Sample> samples = new ArrayList<>();
 
-    SampledComparison(Report report, BranchCoverage coverage, boolean isEdited, Control control) {
+    SampledComparison(
+            Report report,
+            Sources sources,
+            BranchCoverage coverage,
+            boolean isEdited,
+            Control control) {
+        this.sources = sources;
         this.isEdited = isEdited;
         this.report = report;
         bounds = new SampleBounds(report.instance());
@@ -88,7 +96,11 @@ final class SampledComparison {
                         name,
                         () ->
                                 new ComparingWalker(
-                                                instance.get(), coverage, control, results.size())
+                                                instance.get(),
+                                                coverage,
+                                                sources,
+                                                control,
+                                                results.size())
                                         .run(isEdited));
         result.ifPresent(it -> {
             results.add(it);
@@ -119,7 +131,8 @@ final class SampledComparison {
             }
             return result;
         } catch (ExecutionException e) {
-            skip(name, ComparingWalker.describe(Objects.requireNonNullElse(e.getCause(), e)));
+            var cause = Objects.requireNonNullElse(e.getCause(), e);
+            skip(name, ComparingWalker.describe(cause, sources));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             control.stop();
