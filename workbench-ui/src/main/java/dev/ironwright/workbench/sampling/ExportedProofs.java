@@ -1,7 +1,6 @@
 package dev.ironwright.workbench.sampling;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.prover.liveness.LivenessResult;
 import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.ReportDocument;
@@ -73,22 +72,7 @@ public record ExportedProofs(ClaimEvidence evidence, List<RepeatableProof> resto
                         Verification.VerifiedClaim::name);
         var unlisted =
                 proofs.keySet().stream().filter(it -> !listed.contains(it)).sorted().toList();
-        var theorems =
-                proofs.values().stream()
-                        .flatMap(it -> it.report().findings().livenessProofs().stream())
-                        .filter(it -> !it.isLemma())
-                        .map(LivenessResult.Proved::claim)
-                        .filter(unlisted::contains)
-                        .distinct()
-                        .toList();
-        if (!theorems.isEmpty()) {
-            out.addWarning(
-                    "the project's README omits the proof of "
-                            + TextFormat.joinWithAnd(theorems)
-                            + ". To list a liveness claim there, declare it in the protocol without"
-                            + " @ProofOnly");
-        }
-        out.addItems("Also proved, as lemmas that the README omits", unlisted);
+        out.addItems("Also proved, as lemmas that the project does not list", unlisted);
         var notes = out.build();
         return new ReportDocument(
                 Values.concat(document.body(), notes.body()),

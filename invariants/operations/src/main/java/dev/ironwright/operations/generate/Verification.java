@@ -102,14 +102,20 @@ public record Verification(
         var claims = new ArrayList<VerifiedClaim>();
         // The proofs may come from different compilations of the same sources.
         var theoremByName = new LinkedHashMap<String, ClaimType>();
+        var livenessByName = new LinkedHashMap<String, ClaimType>();
         var contracts = new TreeMap<String, ContractUse>();
         for (var proof : evidence.proofs().values()) {
             proof.report().findings().contracts().forEach(it -> contracts.put(it.name(), it));
             proof.report().findings().theorem().forEach(it -> theoremByName.put(it.name(), it));
+            proof.report().findings().livenessProofs().stream()
+                    .filter(it -> !it.isLemma())
+                    .forEach(it -> livenessByName.put(it.claim(), it.type()));
         }
         var theorem = List.copyOf(theoremByName.values());
+        livenessByName.keySet().removeAll(theoremByName.keySet());
+        var proved = Values.concat(theorem, List.copyOf(livenessByName.values()));
         var proofOnlyClaims =
-                Values.filter(theorem, it -> loaded.model().claim(it.name()).isEmpty());
+                Values.filter(proved, it -> loaded.model().claim(it.name()).isEmpty());
         var listed =
                 Values.filter(
                         Values.concat(proofOnlyClaims, loaded.model().claims()),
