@@ -34,6 +34,10 @@ final class ReductionAdvisor {
             "The time limit was reached before all reductions were tried. Increase"
                     + " --max-time to try more.";
 
+    private static final String UNBOUNDED_NOTE =
+            "Symmetry and partial-order reduction were not tried, because they cannot make an"
+                    + " unbounded model finite.";
+
     /// The number of states that suffices to find out whether a reduction applies at all.
     private static final long PROBE_STATE_LIMIT = 10_000;
 
@@ -72,8 +76,12 @@ final class ReductionAdvisor {
         adviseOnUnboundedFields();
         // Bounds with a measured growth come first, because their searches finish quickly.
         adviseOnBounds(this::hasMeasuredGrowth);
-        adviseOnSymmetry();
-        adviseOnPartialOrder();
+        if (growingFieldsOf(baselineEstimate).isEmpty()) {
+            adviseOnSymmetry();
+            adviseOnPartialOrder();
+        } else {
+            rejectionReasons.add(UNBOUNDED_NOTE);
+        }
         adviseOnUnreadVariables();
         adviseOnBounds(boundName -> !hasMeasuredGrowth(boundName));
         return suggestions.stream()
@@ -101,9 +109,14 @@ final class ReductionAdvisor {
         }
     }
 
+    private static List<String> growingFieldsOf(Estimate estimate) {
+        return estimate.complete()
+                ? List.of()
+                : estimate.forecast().map(Forecast::growing).orElse(List.of());
+    }
+
     private void adviseOnUnboundedFields() {
-        var growingFields = baselineEstimate.forecast().map(Forecast::growing).orElse(List.of());
-        for (var growingField : baselineEstimate.complete() ? List.<String>of() : growingFields) {
+        for (var growingField : growingFieldsOf(baselineEstimate)) {
             addSuggestion(
                     Kind.LIMIT_FIELD,
                     "Limit " + growingField,
@@ -325,6 +338,10 @@ final class ReductionAdvisor {
                     Estimate.of(searchOverride.applyTo(instance), shortPlan, control, levelTotals);
             if (loweredEstimate.complete()
                     && !messageTypes(loweredEstimate).containsAll(messageTypes(baselineEstimate))) {
+                return;
+            }
+            // A factor between two unbounded searches would only compare their speeds.
+            if (!loweredEstimate.complete() && !growingFieldsOf(baselineEstimate).isEmpty()) {
                 return;
             }
             addSuggestion(

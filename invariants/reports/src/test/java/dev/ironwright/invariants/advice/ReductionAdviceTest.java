@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -212,6 +213,37 @@ class ReductionAdviceTest {
                 return to(new Hand(self.ticks + 1));
             }
         }
+    }
+
+    /// Interchangeable counters that increase without a guard.
+    static final class Watches implements Protocol<Watches.Dials> {
+        record Dials(@Default("3") int dials) {}
+
+        record Dial(long ticks) {}
+
+        @Override
+        public Setup setup(Dials bounds) {
+            return new Setup()
+                    .hosts(Dial.class, bounds.dials(), _ -> Outcome.to(new Dial(0)))
+                    .symmetric(Dial.class);
+        }
+
+        record Turn() implements HostAction<Dial> {
+            @Override
+            public Outcome<Dial> step(Dial self, Local at) {
+                return to(new Dial(self.ticks + 1));
+            }
+        }
+    }
+
+    @Test
+    void promisesNoReductionWhileTheModelStaysUnbounded() {
+        var instance = Model.of(Watches.class).within(Map.of(), Optional.empty());
+        var report = report(instance, PLAN.withMaxStates(200_000));
+        assertEquals(
+                List.of("Limit Dial.ticks"),
+                report.advice().stream().map(ReductionAdvice::description).toList());
+        assertTrue(report.rejectionReasons().getFirst().contains("unbounded model"));
     }
 
     @Test
