@@ -194,6 +194,23 @@ class ResumeTest {
         assertFinishes(Files.move(saved(), otherFolder.resolve("saved")));
     }
 
+    @Test
+    void savedExpectationAppliesUnlessItIsOverridden() {
+        var saved = folder.resolve("expecting").toString();
+        var first =
+                Run.of(
+                        "check",
+                        model().toString(),
+                        "--checkpoint",
+                        saved,
+                        "--max-states=500",
+                        "--expect=holds-within");
+        assertEquals(0, first.exit(), first::toString);
+        assertEquals(0, Run.of("resume", saved, "--max-states=600").exit());
+        var last = Run.of("resume", saved, "--max-states=100000", "--expect=holds");
+        assertEquals(0, last.exit(), last::toString);
+    }
+
     private static void assertFinishes(Path saved) {
         var run = Run.of("resume", saved.toString(), "--max-states", "100000", "--format", "json");
         assertEquals(0, run.exit(), run::err);

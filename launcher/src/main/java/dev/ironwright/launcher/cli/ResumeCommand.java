@@ -4,6 +4,7 @@ import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
 import dev.ironwright.explorer.cluster.CheckpointLocations;
 import dev.ironwright.explorer.cluster.ClusterProvider;
+import dev.ironwright.invariants.report.ExpectedVerdict;
 import dev.ironwright.launcher.cli.check.CheckArguments;
 import dev.ironwright.launcher.cli.check.CheckCommand;
 import dev.ironwright.launcher.cli.check.CheckpointArguments;
@@ -49,6 +50,8 @@ final class ResumeCommand implements Command {
                                 "--max-time",
                                 "TIME",
                                 "time limit, counted from when the search resumes"),
+                        OptionSpecs.expectOption(
+                                ExpectedVerdict.verdictLabels(), "overrides the saved expectation"),
                         OptionSpecs.formatOption(),
                         OptionSpecs.traceFileOption(),
                         OutputFile.forceOption(),
