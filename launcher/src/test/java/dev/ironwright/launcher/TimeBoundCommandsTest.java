@@ -82,6 +82,7 @@ class TimeBoundCommandsTest {
         assertReports(
                 Run.of("prove", file, "--liveness"),
                 16,
+                "InTime holds in every timely execution",
                 "Prompt: the period is 2 ticks",
                 "Without fairDelivery in the setup, the delay applies to no packet.",
                 "due at tick 1, but is still pending when the clock of host0 reads 2");

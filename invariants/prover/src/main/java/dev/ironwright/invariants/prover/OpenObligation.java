@@ -13,13 +13,19 @@ import java.util.Optional;
 ///
 /// @param claimName the claim; empty if the obligation is that code runs without errors
 /// @param actionName the action; empty if the obligation concerns the initial states
-public record OpenObligation(Optional<String> claimName, Optional<String> actionName) {
+/// @param isTimed whether the claim is a time bound, which concerns only timely executions
+public record OpenObligation(
+        Optional<String> claimName, Optional<String> actionName, boolean isTimed) {
 
     /// Stands for the action in the obligation that a claim's lemmas imply it.
     public static final String IMPLICATION = ObligationName.IMPLICATION;
 
     /// Stands for the action in the obligation of a liveness claim.
     static final String LIVENESS = "(liveness)";
+
+    public OpenObligation(Optional<String> claimName, Optional<String> actionName) {
+        this(claimName, actionName, false);
+    }
 
     ObligationName name() {
         return new ObligationName(claimName, actionName);
@@ -55,7 +61,10 @@ public record OpenObligation(Optional<String> claimName, Optional<String> action
             return actionName.orElse("each host initializer") + " runs without errors";
         }
         if (actionName.equals(Optional.of(LIVENESS))) {
-            return claimName.get() + " holds in every fair execution";
+            return claimName.get()
+                    + " holds in every "
+                    + (isTimed ? "timely" : "fair")
+                    + " execution";
         }
         if (isImplication()) {
             return claimName.get() + " follows from its lemmas";
