@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.protocols.generator.GenerationException;
+import dev.ironwright.protocols.generator.UpgradePreview;
 import dev.ironwright.runtime.EmbeddedNode;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.simulation.TrialRun;
@@ -134,6 +135,32 @@ class ClockEpochTest {
         assertEquals(ends, server.contains("clockEpoch()"));
         assertEquals(limitsSkew, server.contains("limitsClockSkew()"));
         assertEquals(ends, project.file("README.md").orElseThrow().text().contains("2032-10-01"));
+    }
+
+    @Test
+    void exportOverAnEarlierOneReportsTheNewEpoch() throws IOException {
+        project(stampedTasks()).writeTo(folder);
+        assertFalse(previewOf(stampedTasks()).effects().toString().contains("epoch"));
+
+        var onlyAnnotated = withEpoch(2034, stampedTasks());
+        assertContains(
+                "from 2026 to 2034, but the stored types do not",
+                previewOf(onlyAnnotated).warnings().getFirst());
+
+        var next =
+                previewOf(
+                        edited(
+                                onlyAnnotated,
+                                "int at)",
+                                "int at, @Default(\"0\") int since)",
+                                "now.tick())",
+                                "0, now.tick())"));
+        assertEquals(List.of(), next.warnings());
+        assertContains("from 2026 to 2034, and stored ticks", next.effects().getLast());
+    }
+
+    private UpgradePreview previewOf(String source) {
+        return new UpgradePreview(folder, ModelVersions.load(source), project(source));
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /// Reads the schemas of the export that a new one replaces.
 final class EarlierExport {
@@ -32,6 +33,9 @@ final class EarlierExport {
     /// @param baseline the latest schema that servers could be upgraded to
     /// @param first the schema of the first export to the folder
     record Schemas(Schema current, Schema baseline, Schema first) {}
+
+    private static final Pattern CLOCK_EPOCH =
+            Pattern.compile("clockEpoch\\(\\) \\{\\s*return Optional\\.of\\((\\d{4})\\)");
 
     private final Path folder;
     private final Map<String, String> digests;
@@ -86,6 +90,19 @@ final class EarlierExport {
                 schemaFileOf(Generator.generate(Loader.compile(sources)))
                         .orElseThrow(() -> new IOException("its model has no servers"));
         return new SchemaFile(file.text()).current();
+    }
+
+    /// Returns the year in which the ticks of this export's servers begin, if they read a clock.
+    Optional<Integer> clockEpoch() throws IOException {
+        return clockEpochIn(generatedFilesIn("src/main/java/"));
+    }
+
+    static Optional<Integer> clockEpochIn(List<GeneratedFile> files) {
+        return files.stream()
+                .filter(it -> it.path().endsWith("Server.java"))
+                .flatMap(it -> CLOCK_EPOCH.matcher(it.text()).results())
+                .map(it -> Integer.valueOf(it.group(1)))
+                .findFirst();
     }
 
     static Optional<GeneratedFile> schemaFileOf(GeneratedProject project) {

@@ -25,7 +25,9 @@ public final class UpgradePreview {
         var file = EarlierExport.schemaFileOf(project);
         try {
             if (file.isPresent()) {
-                new EarlierExport(folder).schemas(model).ifPresent(it -> compare(it, file.get()));
+                var earlier = new EarlierExport(folder);
+                earlier.schemas(model).ifPresent(it -> compare(it, file.get()));
+                earlier.clockEpoch().ifPresent(this::compareEpoch);
             }
         } catch (IOException e) {
             effects.add(
@@ -69,6 +71,26 @@ public final class UpgradePreview {
                         ? "the stored types are unchanged"
                         : "after a clean stop, each server converts its data when it starts");
         compareClients(MessageSignatures.of(earlier.baseline()), MessageSignatures.of(schema));
+    }
+
+    private void compareEpoch(int earlierYear) {
+        int year = EarlierExport.clockEpochIn(project.files()).orElse(earlierYear);
+        if (year == earlierYear) {
+            return;
+        }
+        var change = "the clock epoch changes from %s to %s".formatted(earlierYear, year);
+        if (changesEncoding) {
+            effects.add(
+                    change
+                            + ", and stored ticks are not converted: stop all servers, and wait"
+                            + " until every lease has expired");
+        } else {
+            warnings.add(
+                    change
+                            + ", but the stored types do not, so the servers will not start on the"
+                            + " data of the earlier export. Replace each component that holds a"
+                            + " tick with a new one.");
+        }
     }
 
     private void compareClients(MessageSignatures client, MessageSignatures server) {
