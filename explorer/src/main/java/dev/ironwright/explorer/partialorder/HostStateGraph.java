@@ -1,6 +1,5 @@
 package dev.ironwright.explorer.partialorder;
 
-import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.internal.graph.TarjanSccFinder;
 
 import org.jspecify.annotations.Nullable;
@@ -8,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
@@ -22,8 +20,6 @@ final class HostStateGraph {
 
     private final List<Object> hostStates;
     private final List<HostStepGroup> hostSteps;
-    private final StateEquivalence equivalence;
-    private final Map<Object, Integer> idsByState = new HashMap<>();
     private final @Nullable LocalStepOutcomes[][] outcomesByStateAndStep;
     private final BitSet[] effectiveStepsByState;
     private final int[] sccByState;
@@ -45,15 +41,12 @@ final class HostStateGraph {
             List<Object> hostStates,
             List<HostStepGroup> hostSteps,
             List<Map<Integer, LocalStepOutcomes>> outcomesByState,
-            List<BitSet> enabledStepsByState,
-            StateEquivalence equivalence) {
-        this.equivalence = equivalence;
+            List<BitSet> enabledStepsByState) {
         this.hostStates = List.copyOf(hostStates);
         this.hostSteps = List.copyOf(hostSteps);
         outcomesByStateAndStep = new LocalStepOutcomes[hostStates.size()][hostSteps.size()];
         effectiveStepsByState = new BitSet[hostStates.size()];
         for (int stateId = 0; stateId < hostStates.size(); stateId++) {
-            idsByState.put(equivalence.wrap(hostStates.get(stateId)), stateId);
             effectiveStepsByState[stateId] = new BitSet(hostSteps.size());
             for (var outcomesEntry : outcomesByState.get(stateId).entrySet()) {
                 outcomesByStateAndStep[stateId][outcomesEntry.getKey()] = outcomesEntry.getValue();
@@ -128,11 +121,6 @@ final class HostStateGraph {
 
     Object stateWithId(int stateId) {
         return hostStates.get(stateId);
-    }
-
-    /// Returns the id of a state, or -1 if it is not in the graph.
-    int idOf(Object hostState) {
-        return idsByState.getOrDefault(equivalence.wrap(hostState), -1);
     }
 
     List<HostStepGroup> hostSteps() {

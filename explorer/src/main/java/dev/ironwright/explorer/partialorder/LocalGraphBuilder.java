@@ -223,8 +223,7 @@ final class LocalGraphBuilder {
             outcomesByState.add(outcomesByStep);
             enabledByState.add(enabledSteps);
         }
-        return new HostStateGraph(
-                hostData.hostStates, hostSteps, outcomesByState, enabledByState, equivalence);
+        return new HostStateGraph(hostData.hostStates, hostSteps, outcomesByState, enabledByState);
     }
 
     /// Returns the outcomes of one local action or packet delivery in a host state. Returns

@@ -37,10 +37,6 @@ public record ClaimFinding(
         return status.verdict();
     }
 
-    public String explanation() {
-        return status.explanation();
-    }
-
     /// Returns true if the claim is undecided for a reason other than a search limit, so that
     /// checking it alone may decide it.
     boolean needsSeparateSearch() {

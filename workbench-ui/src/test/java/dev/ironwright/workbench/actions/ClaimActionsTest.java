@@ -81,7 +81,7 @@ class ClaimActionsTest {
         open("lock");
         window.claimActions().checkAllClaims();
         var finding = row("MutualExclusion").finding();
-        assertFalse(finding.explanation().contains("sampled"));
+        assertFalse(finding.status().explanation().contains("sampled"));
         var evidence = finding.evidence().orElseThrow();
         var result = evidence.livenessReport();
         var sampledEvidence =
@@ -91,10 +91,12 @@ class ClaimActionsTest {
                         evidence.searchDuration());
         assertTrue(
                 ClaimFinding.of("MutualExclusion", sampledEvidence)
+                        .status()
                         .explanation()
                         .contains("sampled"));
         assertFalse(
                 ClaimFinding.of("LastHostHolds", sampledEvidence)
+                        .status()
                         .explanation()
                         .contains("sampled"));
     }

@@ -235,13 +235,13 @@ class ExploreViewModelTest {
         settle();
         assertTrue(explore.explorationTree().isEmpty());
         var answers = explore.scenario().questions();
-        answers.submitAnswer("false");
+        answers.submitAnswer(answers.currentQuestion().orElseThrow(), "false");
         settle();
         assertEquals("false is incorrect.", answers.feedbackProperty().get());
-        answers.submitAnswer("tr(ue");
+        answers.submitAnswer(answers.currentQuestion().orElseThrow(), "tr(ue");
         settle();
         assertTrue(answers.feedbackProperty().get().endsWith("Write one of true, false."));
-        answers.submitAnswer("true");
+        answers.submitAnswer(answers.currentQuestion().orElseThrow(), "true");
         settle();
         assertEquals(1, explore.explorationTree().orElseThrow().activePath().size());
         assertTrue(explore.isSearchDisabled());

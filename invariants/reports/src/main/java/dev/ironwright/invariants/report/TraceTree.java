@@ -88,10 +88,6 @@ public record TraceTree(StateSnapshot initialState, List<TraceStep> steps) {
         return stepIndex == 0 ? initialState : steps.get(stepIndex - 1).stateAfter();
     }
 
-    public StateSnapshot lastState() {
-        return stateBeforeStep(steps.size());
-    }
-
     /// Returns the host names in each group of each partition that a step creates.
     public Stream<List<List<String>>> partitions() {
         return steps.stream()

@@ -116,7 +116,10 @@ class TraceTextTest {
     @Test
     void networkChangeThatTheStepDoesNotNameIsPrinted() {
         var trace = counterexample(1, Network.UNORDERED);
-        var step = new TraceTree.TraceStep(new TraceEvent.UnrecordedStep(), trace.lastState());
+        var step =
+                new TraceTree.TraceStep(
+                        new TraceEvent.UnrecordedStep(),
+                        trace.stateBeforeStep(trace.steps().size()));
         var lines = TEXT.formatLines(new TraceTree(trace.stateBeforeStep(1), List.of(step)));
         assertEquals("        network: - speaker0→listener0 News[text=word]", lines.getLast());
     }

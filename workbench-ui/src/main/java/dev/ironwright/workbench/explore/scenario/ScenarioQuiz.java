@@ -89,11 +89,6 @@ public final class ScenarioQuiz {
                 .orElse(List.of());
     }
 
-    /// Answers the open question.
-    public void submitAnswer(String answerText) {
-        currentQuestion().ifPresent(question -> submitAnswer(question, answerText));
-    }
-
     /// Answers the open question or an earlier one, and returns true if the answer is correct.
     public boolean submitAnswer(QuizQuestion question, String answerText) {
         if (answerText.isBlank()) {

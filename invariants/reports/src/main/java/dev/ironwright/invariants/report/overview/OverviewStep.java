@@ -141,15 +141,6 @@ record OverviewStep(
         return step instanceof Step.Taken it ? it.sent() : List.of();
     }
 
-    /// Returns the class of the action, or of the environment's step.
-    Class<?> kind() {
-        return switch (step) {
-            case Step.Taken it -> it.action().getClass();
-            case Step.Shared it -> it.action().getClass();
-            case Step.Environmental it -> it.getClass();
-        };
-    }
-
     OverviewStep withoutLosses() {
         return new OverviewStep(step, actorState, previous, inputs, senders, changes, List.of());
     }
