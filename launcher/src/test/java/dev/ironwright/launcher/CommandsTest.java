@@ -101,8 +101,11 @@ class CommandsTest {
             var prefix = "  " + name + " ";
             assertEquals(1, lines.stream().filter(line -> line.startsWith(prefix)).count(), name);
         }
-        assertTrue(lines.get(lines.indexOf("Find bugs:") + 1).startsWith("  check "));
-        assertTrue(lines.get(lines.indexOf("Run servers:") + 1).startsWith("  generate "));
+        var listed =
+                lines.stream()
+                        .filter(line -> line.matches("  [a-z].*"))
+                        .map(line -> line.strip().replaceFirst(" .*", ""));
+        assertEquals(List.of("check", "prove", "generate"), listed.limit(3).toList());
     }
 
     @Test

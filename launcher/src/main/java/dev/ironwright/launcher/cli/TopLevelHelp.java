@@ -18,12 +18,13 @@ final class TopLevelHelp {
 
     private static final List<CommandGroup> COMMAND_GROUPS =
             List.of(
+                    group("Check, prove and export a model", "check", "prove", "generate"),
                     group("Open or create a model", "window", "list", "new"),
-                    group("Find bugs", "check", "liveness", "simulate", "mutate"),
+                    group("Special cases of a check", "simulate", "liveness", "mutate"),
                     group("Manage large searches", "estimate", "resume"),
                     group("Inspect executions", "trace", "scenario", "states", "reduce"),
-                    group("Find lemmas and proofs", "induct", "infer", "prove"),
-                    group("Run servers", "generate", "run", "cluster", "conform"),
+                    group("Bounded induction, for Java that prove rejects", "induct", "infer"),
+                    group("Run and test servers", "run", "cluster", "conform"),
                     group("Teach", "course", "grade"),
                     group("Set up the shell", "completion", "manual"));
 
@@ -59,6 +60,8 @@ final class TopLevelHelp {
         lines.add("");
         lines.add("  ./ironwright list");
         lines.add("  ./ironwright check two-phase-commit");
+        lines.add("  ./ironwright prove two-phase-commit");
+        lines.add("  ./ironwright generate two-phase-commit --out two-phase-commit");
         lines.add("");
         Installation.current()
                 .map(Installation::homeFolder)
