@@ -68,7 +68,8 @@ public final class RequestText {
                                 .formatted(
                                         words.get(i),
                                         components[i].getName(),
-                                        describe(components[i].getType())),
+                                        describe(components[i].getType())
+                                                + detailOf(e, words.get(i))),
                         e);
             }
         }
@@ -77,9 +78,15 @@ public final class RequestText {
 
     /// Parses JSON, or an unquoted string or enum constant.
     private static @Nullable Object parseValue(String word, Type type) {
-        boolean isName = type instanceof Class<?> it && (it == String.class || it.isEnum());
+        boolean isName =
+                type instanceof Class<?> it
+                        && (it == String.class || it.isEnum() || namesConstant(word, it));
         var json = isName && !word.startsWith("\"") ? ValueWriter.toJson(word, String.class) : word;
         return ValueReader.fromJson(json, type, ValueReader.Mode.REQUEST, Containers.JDK);
+    }
+
+    private static boolean namesConstant(String word, Class<?> type) {
+        return type.isSealed() && !word.startsWith("{") && !word.equals("null");
     }
 
     /// Returns the records of a sealed hierarchy in the order of their declarations, or the type.
@@ -89,6 +96,11 @@ public final class RequestText {
                         .flatMap(it -> concreteTypes(it).stream())
                         .toList()
                 : List.of(type);
+    }
+
+    /// In a composite value, the reader names the part that does not fit.
+    private static String detailOf(RuntimeException error, String word) {
+        return word.startsWith("{") || word.startsWith("[") ? " (" + error.getMessage() + ")" : "";
     }
 
     private static String describe(Class<?> type) {

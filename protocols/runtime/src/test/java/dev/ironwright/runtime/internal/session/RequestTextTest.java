@@ -100,6 +100,22 @@ class RequestTextTest {
     }
 
     @Test
+    void constantOfASealedInterfaceNeedsNoQuotes() {
+        record Add(int id, Shape shape) {}
+        for (var text : List.of("POINT", "\"POINT\"", "{\"Unit\": \"POINT\"}")) {
+            assertEquals(new Add(1, Unit.POINT), RequestText.parse("Add " + text, Add.class));
+        }
+    }
+
+    @Test
+    void errorNamesTheMisspelledPart() {
+        assertEquals(
+                "[{\"Circle\":{\"r\":2}}] is not a valid shapes; write a JSON value of the type"
+                        + " List (Circle has no component r)",
+                errorOf("Draw [{\"Circle\":{\"r\":2}}] {}"));
+    }
+
+    @Test
     void misspelledOrMissingNumberIsRejectedRatherThanSentAsZero() {
         record Plot(int id, Point point) {}
         var withoutLabel = (Plot) RequestText.parse("Plot {\"x\": 1, \"y\": 2}", Plot.class);
