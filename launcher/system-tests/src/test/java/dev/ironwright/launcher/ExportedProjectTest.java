@@ -122,7 +122,10 @@ class ExportedProjectTest {
         assertEquals("[\"Put 7\",\"Get\"]", simulation.get("requests").toString());
         assertEquals(2, simulation.get("answered").getAsInt());
         assertContains(read(TEST), "\"Put 7\"", "assertEquals(2, result.answered()");
-        assertContains(read("src/main/java/store/StoreClientExample.java"), "client.put(1)");
+        assertContains(
+                read("src/main/java/store/StoreClientExample.java"),
+                "client.put(1)",
+                "request.contains(\"\\uFFFD\")");
         assertContains(read(".gitignore"), "/target/", "/data/");
         assertContains(
                 read("LICENSE-ironwright.txt"),

@@ -60,6 +60,10 @@ record ClientExampleFile(ProjectLayout layout, Setup setup) {
                     public static void main(java.lang.String[] requests) throws java.lang.Exception {
                         try (var client = %3$s.connect(Path.of("cluster.conf"))) {
                             for (var request : requests) {
+                                // The JVM replaces the bytes that its locale cannot decode.
+                                if (request.contains("\\uFFFD")) {
+                                    throw new java.lang.Exception("use a UTF-8 locale for " + request);
+                                }
                                 java.lang.IO.println(client.ask(request));
                             }
                 %4$s        }
