@@ -285,7 +285,8 @@ class ExportedProjectTest {
         assertEquals(0, export.exit(), export::toString);
         assertContains(
                 export.out().replaceAll("\\s+", " "),
-                "the model fails at Store.java:31: a step threw");
+                "Store.java:31: a step threw",
+                "(Write received Put[id=1, value=7] from caller");
 
         var check = Run.of("check", folder.resolve("Store.java").toString(), "--set", "nodes=4");
         assertEquals(75, check.exit(), check::toString);

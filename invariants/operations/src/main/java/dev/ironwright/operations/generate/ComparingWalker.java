@@ -149,7 +149,8 @@ final class ComparingWalker {
                 sources.locate(error.site())
                         .map(span -> " at " + span.file().name() + ":" + span.firstLine())
                         .orElse("");
-        return "the model fails" + location + ": " + error.what();
+        var step = error.site().action().map(it -> " (" + it + ")").orElse("");
+        return "the model fails" + location + ": " + error.what() + step;
     }
 
     private void addProblem(String text) {

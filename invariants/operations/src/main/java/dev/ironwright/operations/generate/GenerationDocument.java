@@ -333,8 +333,10 @@ final class GenerationDocument {
                                 formatCount(comparisonCounts.cells(), "host step"),
                                 formatCount(comparisonCounts.starts(), "initial host state"),
                                 formatCount(comparisonCounts.messages(), "message"));
+        boolean checkFails = new VerdictSentence(report).fullSentence().severity() == Severity.BAD;
+        var failure = checkFails ? "fails its check" : "has a known failure";
         var remedy =
-                isViolated ? " The model fails its check: fix it before you deploy this code." : "";
+                isViolated ? " The model " + failure + ": fix it before you deploy this code." : "";
         var caveat = new OutdatedEdits(edits).caveat();
         var match =
                 new Sentence(

@@ -186,17 +186,27 @@ public record Verification(
     /// Returns the whole result in one sentence.
     public Sentence summary() {
         var listed = Values.filter(claims, it -> !it.status.equals(ClaimStatus.NOT_APPLICABLE));
-        boolean hasGap =
-                listed.stream()
-                        .anyMatch(it ->
-                                it.status.verdict().isProved()
-                                        && it.gap
-                                                .filter(gap ->
-                                                        !gap.equals(ClaimComparison.NO_SERVERS_GAP))
-                                                .isPresent());
-        var caveat =
-                (hasGap ? " (which does not cover the servers)" : "")
-                        + (doubts.isEmpty() && failures.isEmpty() ? "" : " (which is in doubt)");
+        var proved = Values.filter(listed, it -> it.status.verdict().isProved());
+        var uncovered =
+                Values.filter(
+                        proved,
+                        it ->
+                                it.gap
+                                        .filter(gap -> !gap.equals(ClaimComparison.NO_SERVERS_GAP))
+                                        .isPresent());
+        var remarks = new ArrayList<String>();
+        if (!uncovered.isEmpty()) {
+            remarks.add(
+                    uncovered.size() == proved.size()
+                            ? "which does not cover the servers"
+                            : "which covers the servers only in part");
+        }
+        if (!failures.isEmpty()) {
+            remarks.add("but the model has a known failure");
+        } else if (!doubts.isEmpty()) {
+            remarks.add("but a result is in doubt");
+        }
+        var caveat = remarks.isEmpty() ? "" : " (" + String.join(", ", remarks) + ")";
         return ExportSummary.of(
                 Values.map(
                         listed,

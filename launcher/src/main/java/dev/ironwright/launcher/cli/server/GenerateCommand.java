@@ -88,7 +88,9 @@ public final class GenerateCommand implements Command {
                 OptionSpecs.valueOption(
                         "--walks", "N", "also tests N random walks with production parameters"),
                 OptionSpecs.flagOption(
-                        "--prove", "also attempts to prove the safety claims, as prove does"),
+                        "--prove",
+                        "also attempts to prove the safety claims, as prove does; --set then fixes"
+                                + " a bound in the proof too"),
                 OptionSpecs.flagOption(
                         "--liveness", "like --prove, and also for the liveness claims"),
                 OptionSpecs.flagOption(
