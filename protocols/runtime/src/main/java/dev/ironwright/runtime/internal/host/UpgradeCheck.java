@@ -180,7 +180,8 @@ public record UpgradeCheck(
                 "If its snapshot fails, see \"Correcting a state machine\" in the manual.";
         return isService()
                 ? failingSnapshot
-                : "If both versions behave identically, declare that with @CompatibleCode instead. "
+                : "If both versions behave identically, declare that with @CompatibleCode instead;"
+                        + " see \"Compatible code\" in the manual. "
                         + failingSnapshot;
     }
 
