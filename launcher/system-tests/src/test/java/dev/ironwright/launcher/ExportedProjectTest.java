@@ -278,9 +278,7 @@ class ExportedProjectTest {
                                 "Bounds(Parameters parameters)",
                                 "Bounds(Parameters parameters, @Default(\"1\") int nodes)")
                         .replace("Node.class, 1,", "Node.class, bounds.nodes(),")
-                        .replace(
-                                "/ parameters.divisor()",
-                                "/ (parameters.divisor() - at.index() / 3)");
+                        .replace("/ parameters.divisor()", "/ (3 - at.index())");
         var export = generate(source, "--no-simulation");
         assertEquals(0, export.exit(), export::toString);
         assertContains(

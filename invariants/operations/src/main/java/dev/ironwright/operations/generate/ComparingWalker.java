@@ -147,7 +147,7 @@ final class ComparingWalker {
         var error = exception.mistake();
         var location =
                 sources.locate(error.site())
-                        .map(span -> " at " + span.file().name() + ":" + span.firstLine())
+                        .map(span -> " at " + span.file().simpleName() + ":" + span.firstLine())
                         .orElse("");
         var step = error.site().action().map(it -> " (" + it + ")").orElse("");
         return "the model fails" + location + ": " + error.what() + step;
