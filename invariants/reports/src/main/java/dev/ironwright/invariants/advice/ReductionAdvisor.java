@@ -259,8 +259,10 @@ final class ReductionAdvisor {
 
     private void adviseOnUnreadVariables() {
         var unmentionedVariables = baselineEstimate.unmentioned().orElse(List.of());
+        var growingFields = growingFieldsOf(baselineEstimate);
         var contributions =
                 baselineEstimate.contributions().stream()
+                        .filter(it -> growingFields.isEmpty() || growingFields.contains(it.part()))
                         .filter(it ->
                                 it.factor() >= MIN_GAIN_FACTOR
                                         && unmentionedVariables.contains(it.part()))

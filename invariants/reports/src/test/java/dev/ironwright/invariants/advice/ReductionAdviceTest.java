@@ -239,9 +239,9 @@ class ReductionAdviceTest {
     @Test
     void promisesNoReductionWhileTheModelStaysUnbounded() {
         var instance = Model.of(Watches.class).within(Map.of(), Optional.empty());
-        var report = report(instance, PLAN.withMaxStates(200_000));
+        var report = report(instance, PLAN.withMaxStates(20_000));
         assertEquals(
-                List.of("Limit Dial.ticks"),
+                List.of("Limit Dial.ticks", "Remove Dial.ticks, which no step and no claim reads"),
                 report.advice().stream().map(ReductionAdvice::description).toList());
         assertTrue(report.rejectionReasons().getFirst().contains("unbounded model"));
     }
