@@ -385,6 +385,31 @@ class ExportedClaimsTest {
     }
 
     @Test
+    void livenessTheoremsOfAProofOnlyInterfaceAreListed() throws IOException {
+        var source =
+                MODEL.replace(".mayStop()", ".mayStop().weaklyFair(Ask.class)")
+                        + """
+                        @ProofOnly
+                        interface Progress {
+                            record Opens(At<Gates.Gate> gate) implements Eventually {
+                                public boolean holds() { return gate.state().open(); }
+                            }
+                            @Proof(uses = Opens.class)
+                            record OpensOrIsLast(At<Gates.Gate> gate) implements Eventually {
+                                public boolean holds() { return gate.state().open() || gate.state().number() > 5; }
+                            }
+                        }
+                        """;
+        var run = generate(source, "--liveness");
+
+        assertEquals(0, run.exit(), run::toString);
+        var readme = Files.readString(project().resolve("README.md"));
+        for (var name : List.of("Opens", "OpensOrIsLast")) {
+            assertTrue(readme.contains("| `" + name + "` |  | **proved**"), readme);
+        }
+    }
+
+    @Test
     void manyClaimsAreSummarizedInTheReadmeAndListedInTheirOwnFile() throws IOException {
         var claim =
                 "/// "
