@@ -15,8 +15,8 @@ import dev.ironwright.samples.paxos.Paxos.Votes;
 /// Visualizes Paxos states, highlighting values that are proposed, voted for or learned.
 interface PaxosPictures {
 
-    /// Draws a proposer's own value, the highest vote reported to it, and its proposal.
-    record ProposerPicture(At<Proposer> proposer, Packets<Accept> proposals) implements Picture {
+    /// Draws a proposer's own value, the highest vote reported to it, and its promises.
+    record ProposerPicture(At<Proposer> proposer) implements Picture {
         @Override
         public Shape shape() {
             var state = proposer.state();
@@ -26,13 +26,20 @@ interface PaxosPictures {
                     state.newest()
                             .map(this::drawReportedVote)
                             .orElse(state.promised().isEmpty() ? nothing() : box("heard no vote")),
-                    state.proposed()
-                            ? drawProposal()
-                            : text("promises: " + state.promised().size()));
+                    state.proposed() ? nothing() : text("promises: " + state.promised().size()));
         }
 
-        /// Reads the value from the sent packet, because a variant may choose it by another rule.
-        private Shape drawProposal() {
+        private Shape drawReportedVote(Vote vote) {
+            return box("heard " + vote.value() + " in " + vote.ballot()).colour(vote.value());
+        }
+    }
+
+    /// Draws a proposer's proposal. It reads the value from the sent packet, because a variant may
+    /// choose the value by another rule.
+    record SentValuePicture(At<Proposer> proposer, Packets<Accept> proposals) implements Picture {
+        @Override
+        public Shape shape() {
+            if (!proposer.state().proposed()) return nothing();
             return proposals
                     .messages()
                     .filter(it -> it.ballot() == proposer.state().ballot())
@@ -40,10 +47,6 @@ interface PaxosPictures {
                     .map(it -> box("proposed " + it.value()).colour(it.value()))
                     .orElse(box("proposed"))
                     .strong();
-        }
-
-        private Shape drawReportedVote(Vote vote) {
-            return box("heard " + vote.value() + " in " + vote.ballot()).colour(vote.value());
         }
     }
 
