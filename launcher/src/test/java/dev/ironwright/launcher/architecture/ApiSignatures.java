@@ -1,11 +1,14 @@
 package dev.ironwright.launcher.architecture;
 
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toCollection;
+import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import com.google.common.reflect.ClassPath;
 import com.google.common.reflect.TypeToken;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
@@ -33,6 +36,10 @@ final class ApiSignatures {
     private static final Pattern PROJECT_TYPE = Pattern.compile("dev\\.ironwright(\\.[\\w$]+)+");
     private static final String ABSTRACT = "abstract ";
 
+    /// A sample inherits member types even from a package-private interface, so clients can name
+    /// them, as in `Paxos.ProposerPicture`.
+    private static final Set<Class<?>> SAMPLE_SUPERTYPES = supertypesOfPublicSamples();
+
     private ApiSignatures() {}
 
     /// Prints the types that the manual lists, or the samples' if the argument is `samples`.
@@ -43,14 +50,28 @@ final class ApiSignatures {
         }
     }
 
-    private static Set<String> sampleTypes() throws IOException {
-        var types = new TreeSet<String>();
-        for (var type : ClassPath.from(ApiSignatures.class.getClassLoader()).getAllClasses()) {
-            if (type.getName().startsWith("dev.ironwright.samples.") && isAccessible(type.load())) {
-                types.add(type.getName());
-            }
+    private static Set<String> sampleTypes() {
+        return sampleClasses()
+                .filter(ApiSignatures::isAccessible)
+                .map(Class::getName)
+                .collect(toCollection(TreeSet::new));
+    }
+
+    private static Stream<Class<?>> sampleClasses() {
+        try {
+            return ClassPath.from(ApiSignatures.class.getClassLoader()).getAllClasses().stream()
+                    .filter(it -> it.getName().startsWith("dev.ironwright.samples."))
+                    .map(ClassPath.ClassInfo::load);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return types;
+    }
+
+    private static Set<Class<?>> supertypesOfPublicSamples() {
+        return sampleClasses()
+                .filter(it -> it.getEnclosingClass() == null && isVisible(it.getModifiers()))
+                .flatMap(it -> TypeToken.of(it).getTypes().rawTypes().stream())
+                .collect(toUnmodifiableSet());
     }
 
     /// Reads the binary names from the page's table rows: a package, followed by its types.
@@ -195,7 +216,8 @@ final class ApiSignatures {
 
     static boolean isAccessible(Class<?> type) {
         var outer = type.getEnclosingClass();
-        return isVisible(type.getModifiers()) && (outer == null || isAccessible(outer));
+        return isVisible(type.getModifiers())
+                && (outer == null || isAccessible(outer) || SAMPLE_SUPERTYPES.contains(outer));
     }
 
     private static boolean isExtensible(Class<?> type) {

@@ -70,7 +70,8 @@ public class PublicApiTest {
         "released-api.txt, 5656, bf73a861dc2b2fa1",
         "released-api.txt, 6703, bf3683a09f4674f0",
         "released-samples-api.txt.gz, 18750, e4f4e9c25b82a6ec",
-        "released-samples-api.txt.gz, 19242, 36cccf797da5d2f4"
+        "released-samples-api.txt.gz, 19242, 36cccf797da5d2f4",
+        "released-samples-api.txt.gz, 21679, aea823de83e49039"
     })
     void baselinesOnlyGrow(String baseline, int lineCount, String digest) throws IOException {
         var pinned = String.join("\n", readLines(baseline).subList(0, lineCount));
