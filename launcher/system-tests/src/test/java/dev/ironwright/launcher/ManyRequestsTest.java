@@ -1,9 +1,15 @@
 package dev.ironwright.launcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
+import com.google.common.base.Splitter;
+
+import dev.ironwright.protocols.generator.GeneratedServers;
+import dev.ironwright.protocols.generator.compile.Classpath;
 import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.ServerProcesses;
 import dev.ironwright.testing.Seeds;
@@ -14,11 +20,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Tests that server memory stays bounded under many requests from a thousand clients.
 ///
@@ -26,6 +36,10 @@ import java.util.stream.IntStream;
 class ManyRequestsTest {
 
     private static final int CLIENTS = 1_000;
+
+    /// The start of the file name of each library that an export uses.
+    private static final Pattern LIBRARY =
+            Pattern.compile("(netty|gson|guava|failureaccess|HdrHistogram|pcollections)-");
 
     private record Workload(int requests, int keys, String padding) {
 
@@ -80,6 +94,7 @@ class ManyRequestsTest {
         var generated = service.servers();
         var command = new ArrayList<>(generated.command());
         command.add(1, heap);
+        command.set(command.indexOf("-cp") + 1, exportClassPath(generated));
         // The stores exceed the default quotas of these heaps.
         var setting =
                 ServerProcesses.Setting.of(
@@ -94,9 +109,35 @@ class ManyRequestsTest {
                     IntStream.range(0, CLIENTS)
                             .mapToObj(writer -> write(client, load, writer, 0))
                             .toArray(CompletableFuture[]::new);
-            CompletableFuture.allOf(writers).join();
-            for (var server : servers.configuration().servers()) {
-                assertEquals(true, servers.isRunning(server));
+            var allWrites = CompletableFuture.allOf(writers);
+            // The client retries forever if a majority has stopped.
+            while (!allWrites.isDone()) {
+                assertAllRunning(servers);
+                Thread.sleep(100);
+            }
+            allWrites.join();
+            assertAllRunning(servers);
+        }
+    }
+
+    /// Returns the servers' classes and the libraries of an export. The JVM keeps the directory of
+    /// every open jar in its heap, so the other jars of the tests would occupy 3 MB of it.
+    private static String exportClassPath(GeneratedServers generated) {
+        var libraries =
+                Splitter.on(File.pathSeparator)
+                        .splitToStream(System.getProperty("java.class.path"))
+                        .map(Path::of)
+                        .filter(it -> LIBRARY.matcher(it.getFileName().toString()).lookingAt());
+        var ownCode = Stream.concat(generated.places().stream(), Stream.of(Classpath.runtime()));
+        return Stream.concat(ownCode, libraries)
+                .map(Path::toString)
+                .collect(joining(File.pathSeparator));
+    }
+
+    private static void assertAllRunning(ServerProcesses servers) throws IOException {
+        for (var server : servers.configuration().servers()) {
+            if (!servers.isRunning(server)) {
+                fail(server + " has stopped:\n" + String.join("\n", servers.lastLines(server, 50)));
             }
         }
     }
