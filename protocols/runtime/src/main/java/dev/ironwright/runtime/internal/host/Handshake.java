@@ -150,15 +150,33 @@ public final class Handshake {
                     "this server's data directory belongs to another cluster than the majority's."
                             + " Start it with its own directory, or replace the member.");
         }
-        boolean hasSameRole = peer.name.role().equals(host.selfPeer().name.role());
         var rejectionReason =
                 peer.isFromOtherCluster
                         ? Optional.of("its data directory belongs to another cluster.")
-                        : profile.findIncompatibility(
-                                hello.profile(), host.setup().code(), hasSameRole);
+                        : profile.findIncompatibility(hello.profile(), host.setup().code())
+                                .or(() -> findUpgradeConflict(profile, hello));
         rejectionReason.ifPresent(
                 reason -> reportRejection("%s is rejected: %s".formatted(peer.name, reason)));
         return rejectionReason.isEmpty();
+    }
+
+    /// A wiped directory has forgotten its upgrades too. That is left to the checks for lost data,
+    /// which name the cause and stop the wiped server.
+    private Optional<String> findUpgradeConflict(PeerProfile profile, Hello hello) {
+        boolean hasSameRole = peer.name.role().equals(host.selfPeer().name.role());
+        return isOwnDirectoryUnexpected(hello) || isPeerDirectoryUnexpected(hello)
+                ? Optional.empty()
+                : profile.findUpgradeConflict(hello.profile(), hasSameRole);
+    }
+
+    private boolean isOwnDirectoryUnexpected(Hello hello) {
+        return hello.receiverIncarnation() != 0 && hello.receiverIncarnation() != ownIncarnation;
+    }
+
+    private boolean isPeerDirectoryUnexpected(Hello hello) {
+        return peer.incarnation != 0
+                && hello.senderIncarnation() != peer.incarnation
+                && !options.admitted().contains(hello.senderIncarnation());
     }
 
     /// Records the data directory IDs that the peer reports for other cluster members, unless
@@ -177,7 +195,7 @@ public final class Handshake {
     }
 
     private void checkOwnDataLoss(Hello hello) {
-        if (hello.receiverIncarnation() != 0 && hello.receiverIncarnation() != ownIncarnation) {
+        if (isOwnDirectoryUnexpected(hello)) {
             throw new HostStoppedException(
                     "this server has lost data: %s expects its data directory to have ID %016x, not %016x. Start it with the directory that has that ID. %s"
                             .formatted(
@@ -203,16 +221,16 @@ public final class Handshake {
             host.recordIncarnation(peer, hello.senderIncarnation());
             return true;
         }
-        if (hello.senderIncarnation() != peer.incarnation) {
-            if (options.admitted().contains(hello.senderIncarnation())) {
-                host.admitIncarnation(peer, hello.senderIncarnation());
-                return true;
-            }
+        if (isPeerDirectoryUnexpected(hello)) {
             return rejectForDataLoss(
                     ("its data directory has ID %016x instead of %016x. Start it with its previous"
                                     + " data directory. %s")
                             .formatted(
                                     hello.senderIncarnation(), peer.incarnation, remedyFor(peer)));
+        }
+        if (hello.senderIncarnation() != peer.incarnation) {
+            host.admitIncarnation(peer, hello.senderIncarnation());
+            return true;
         }
         if (hello.lastReceivedSequence() < ackedSequenceAtOpen
                 || hello.lastSentSequence() < receivedSequenceAtOpen) {

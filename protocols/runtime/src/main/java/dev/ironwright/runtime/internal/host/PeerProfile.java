@@ -59,8 +59,7 @@ public record PeerProfile(List<Long> memberIncarnations, Map<String, String> set
     }
 
     /// Returns the reason why the other server is incompatible, if it is.
-    Optional<String> findIncompatibility(
-            PeerProfile otherProfile, HostCode code, boolean hasSameRole) {
+    Optional<String> findIncompatibility(PeerProfile otherProfile, HostCode code) {
         for (var setting : settings.entrySet()) {
             var key = setting.getKey();
             var otherValue = otherProfile.settings.getOrDefault(key, setting.getValue());
@@ -71,6 +70,11 @@ public record PeerProfile(List<Long> memberIncarnations, Map<String, String> set
                                 .formatted(key, otherValue, setting.getValue()));
             }
         }
+        return Optional.empty();
+    }
+
+    /// Returns why the two servers' upgrades conflict, if they do.
+    Optional<String> findUpgradeConflict(PeerProfile otherProfile, boolean hasSameRole) {
         return UpgradeBaseline.isIn(otherProfile.settings)
                 ? UpgradeBaseline.in(settings)
                         .findConflict(UpgradeBaseline.in(otherProfile.settings), hasSameRole)
