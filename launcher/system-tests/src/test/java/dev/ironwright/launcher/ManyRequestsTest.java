@@ -72,13 +72,18 @@ class ManyRequestsTest {
     }
 
     /// The first row leaves 168 bytes of heap for each request, so that it detects small leaks.
-    /// In the second, the requests exceed the heap. The third has a large store.
+    /// A smaller heap does not reliably hold a snapshot that overlaps with many writes. In the
+    /// second row, the requests exceed the heap. The third has a large store.
     @Tag("long")
     @ParameterizedTest
-    @CsvSource({"25000, 128, -Xmx40m", "25000, 700, -Xmx160m", "100000, 128, -Xmx160m"})
-    void answeredRequestsDoNotAccumulateInMemory(int keys, int valueLength, String heap)
-            throws Exception {
-        assertBoundedMemory(new Workload(250_000, keys, "v".repeat(valueLength)), heap);
+    @CsvSource({
+        "300000, 25000, 128, -Xmx48m",
+        "250000, 25000, 700, -Xmx160m",
+        "250000, 100000, 128, -Xmx160m"
+    })
+    void answeredRequestsDoNotAccumulateInMemory(
+            int requests, int keys, int valueLength, String heap) throws Exception {
+        assertBoundedMemory(new Workload(requests, keys, "v".repeat(valueLength)), heap);
     }
 
     @Tag("stress")
