@@ -6,6 +6,7 @@ import dev.ironwright.samples.viewstampedreplication.ReplicationMessage.*;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// View changes (section 4.2 of "Viewstamped Replication Revisited"): the next primary takes
@@ -67,7 +68,13 @@ interface ViewChanges {
                             .distinct()
                             .toList();
             if (nextStates.isEmpty()) return skip("too few DoViewChange messages");
-            return oneOf(nextStates.stream().map(next -> announceView(self, next, at)).toList());
+            // This only orders the next states. It neither adds nor removes one.
+            var order = QuorumOrder.states(self, Set.copyOf(doViewChanges), bounds.f() + 1);
+            return oneOf(
+                    Stream.concat(order.stream().filter(nextStates::contains), nextStates.stream())
+                            .distinct()
+                            .map(next -> announceView(self, next, at))
+                            .toList());
         }
 
         /// Two members of a quorum determine its result, because they can supply the most

@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Compares `BeginView`, which enumerates pairs of messages, with an enumeration of all
@@ -49,11 +50,35 @@ class BeginViewTest {
                     quorums(current, bounds.f() + 1).map(BeginViewTest::result).distinct().toList();
             var actual = outcomes(bounds, packets);
             assertEquals(Set.copyOf(expected), Set.copyOf(actual), packets::toString);
-            // A released journal selects an outcome by its index.
+            // With three replicas, even the order of one sender's messages is kept.
             if (replicas == 3) assertEquals(expected, actual, packets::toString);
             if (expected.size() > 1) choices++;
         }
         assertTrue(choices > 20, choices + " trials had several outcomes");
+    }
+
+    /// A released journal selects an outcome by its index. A server receives one message from each
+    /// sender in a view, and its inbox is sorted by sender.
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5, 7, 9})
+    void outcomesAreInTheOrderOfTheirQuorums(int replicas) {
+        var bounds = new Bounds(replicas, 1, 2, VIEW, 2, false);
+        var random = new Random(replicas);
+        int choices = 0;
+        for (int trial = 0; trial < 1000; trial++) {
+            var bySender = new TreeMap<HostId, Packet<DoViewChange>>();
+            Stream.generate(() -> randomPackets(random, replicas))
+                    .limit(2)
+                    .flatMap(List::stream)
+                    .filter(it -> it.message().view() == VIEW)
+                    .forEach(it -> bySender.put(it.source(), it));
+            var packets = List.copyOf(bySender.values());
+            var expected =
+                    quorums(packets, bounds.f() + 1).map(BeginViewTest::result).distinct().toList();
+            assertEquals(expected, outcomes(bounds, packets), packets::toString);
+            if (expected.size() > 1) choices++;
+        }
+        assertTrue(choices > 100, choices + " trials had several outcomes");
     }
 
     /// A sender may occur several times, as after a crash. A log's position determines its
