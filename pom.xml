@@ -656,6 +656,34 @@
       </properties>
     </profile>
     <profile>
+      <!--
+        Tests an existing build without writing to it, for the lanes of config/resume-tests. Even with nothing to
+        compile, the compiler plugin rewrites its list of sources; a lane that reads half of it deletes the classes.
+      -->
+      <id>lane</id>
+      <properties>
+        <maven.main.skip>true</maven.main.skip>
+        <exec.skip>true</exec.skip>
+      </properties>
+      <build>
+        <plugins>
+          <!-- For the test classes and resources, the only property is maven.test.skip, which also skips the tests. -->
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <id>huge-pages</id>
       <activation>
         <file>

@@ -158,6 +158,7 @@ class ResumeTestsTest {
         assertEquals("abc", testedBy(1, "FAILING=c " + inLanes));
         assertEquals(
                 "-pl a,c\n-pl b", project.run(0, "grep -o -- '-pl [^ ]*' target/lanes | sort"));
+        assertEquals("2", project.run(0, "grep -c -- ' -Plane ' target/lanes"));
         assertEquals("c", testedBy(0, inLanes));
     }
 
