@@ -137,6 +137,14 @@ class ResumeTestsTest {
     }
 
     @Test
+    void summaryNamesAModuleThatFailedWithoutATestReport() throws Exception {
+        var error = "[ERROR] Failed to execute goal surefire:test on project b: The VM terminated";
+        var crash = "FINALLY='case $* in *-pl?b*) echo \"" + error + "\"; exit 1; esac' ";
+        var output = project.run(1, crash + "TESTS_ROTATION=0 .ci/run verify");
+        assertTrue(output.contains("target/ci/verify.log\n  b: The VM terminated\n"), output);
+    }
+
+    @Test
     void runEndsWithTheClassesThatGrewMost() throws Exception {
         var nestedRun = "AFTER_CLASS='echo 9000 >$m/target/surefire-reports/p.Nested.cpu' ";
         var output = project.run(0, nestedRun + "TESTS_ROTATION=0 .ci/run verify");
