@@ -30,8 +30,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// A server's main loop: delivers packets, runs actions, journals the changes, and sends the
 /// output once they are durable. Changes made during a disk write are batched into the next one
@@ -199,17 +201,24 @@ public final class HostLoop implements Transport.Listener, Closeable {
         } catch (HostStoppedException e) {
             fatalError = e;
         } catch (IOException e) {
-            fatalError =
-                    new HostStoppedException(
-                            "cannot write to the data directory; check the disk and restart the"
-                                    + " server: "
-                                    + e.getMessage(),
-                            e);
+            fatalError = new HostStoppedException(describeWriteFailure(e), e);
         } catch (RuntimeException | Error e) {
             // The step may be half done, so close() must not write a snapshot.
             fatalError = new HostStoppedException("a protocol action threw " + e, e);
         }
         throw fatalError;
+    }
+
+    /// The journal and the snapshots report every failure as an [IOException], even a full heap.
+    private static String describeWriteFailure(IOException failure) {
+        boolean isOutOfMemory =
+                Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                        .anyMatch(OutOfMemoryError.class::isInstance);
+        var remedy =
+                isOutOfMemory
+                        ? "out of memory; raise the heap limit (-Xmx)"
+                        : "cannot write to the data directory; check the disk";
+        return remedy + " and restart the server: " + failure.getMessage();
     }
 
     private long runTurn(long nowMillis) throws IOException {

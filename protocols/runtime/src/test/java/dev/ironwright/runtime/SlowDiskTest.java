@@ -112,6 +112,16 @@ class SlowDiskTest {
         writes.getFirst().completeExceptionally(new IOException("it is full"));
         var stop = assertThrows(HostStoppedException.class, () -> loop.turn(++now));
         assertTrue(stop.getMessage().endsWith("it is full"), stop.getMessage());
+        assertTrue(stop.getMessage().contains("check the disk"), stop.getMessage());
+        assertEquals(List.of(), answered);
+    }
+
+    @Test
+    void writeThatRunsOutOfMemoryIsNotBlamedOnTheDisk() {
+        var _ = sendRequest(0);
+        writes.getFirst().completeExceptionally(new OutOfMemoryError("Java heap space"));
+        var stop = assertThrows(HostStoppedException.class, () -> loop.turn(++now));
+        assertTrue(stop.getMessage().startsWith("out of memory; raise"), stop.getMessage());
         assertEquals(List.of(), answered);
     }
 }
