@@ -81,7 +81,7 @@ public final class CodeExportView extends SplitPane {
                                         Buttons.labelledButton(
                                                 Feather.GIT_COMMIT,
                                                 "Open the trace",
-                                                "Show how the model fails its check",
+                                                "Show how the model fails",
                                                 () -> actions.openTrace().accept(trace)))
                                 .getStyleClass()
                                 .add(Styles.ACCENT));

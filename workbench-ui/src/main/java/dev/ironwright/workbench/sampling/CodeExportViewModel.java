@@ -207,7 +207,7 @@ public final class CodeExportViewModel {
                                                         TextFormat.formatCount(
                                                                 project.filePaths().size(), "file"),
                                                         project.folder().getFileName())
-                                        + (hasFailed ? ", but the model fails its check" : ""))
+                                        + (hasFailed ? ", but the model has a known failure" : ""))
                         .orElse("Not exported");
         return new Banner(
                 hasFailed ? Severity.BAD : conclusion.getFirst().severity(),

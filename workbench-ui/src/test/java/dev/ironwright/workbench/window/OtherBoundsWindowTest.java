@@ -121,7 +121,8 @@ class OtherBoundsWindowTest {
             window.press(KeyCode.SHIFT, KeyCode.F9);
             window.until("the export", () -> window.shows("#export-files"));
             window.screenshot("export-violated");
-            assertTrue(window.text(".banner-headline").endsWith("but the model fails its check"));
+            assertTrue(
+                    window.text(".banner-headline").endsWith("but the model has a known failure"));
             window.click("#export-folder");
             var project = window.shownFolder().orElseThrow();
             assertPreviewShowsAHostClass(window, project);
