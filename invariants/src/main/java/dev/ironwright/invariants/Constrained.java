@@ -2,12 +2,14 @@ package dev.ironwright.invariants;
 
 import dev.ironwright.explorer.search.DefaultMonitor;
 import dev.ironwright.explorer.search.Monitor;
+import dev.ironwright.explorer.search.Onlooker;
 import dev.ironwright.explorer.tables.Arrival;
 
 import java.util.List;
 
 /// A search monitor that prunes the states that violate the model's state constraints.
-public interface Constrained extends DefaultMonitor {
+@SuppressWarnings("deprecation") // Onlooker is a released supertype.
+public interface Constrained extends DefaultMonitor, Onlooker {
 
     /// Returns the monitor that evaluates the model's claims, including its constraints.
     Monitor claims();

@@ -84,6 +84,14 @@ public class PublicApiTest {
                 "Restore " + baseline + ". " + ADVICE);
     }
 
+    /// Only the first release had this supertype, and `released-api.txt` does not record it.
+    @Test
+    void constrainedKeepsItsFirstSupertype() throws ClassNotFoundException {
+        var onlooker = ApiSignatures.load("dev.ironwright.explorer.search.Onlooker");
+        var constrained = ApiSignatures.load("dev.ironwright.invariants.Constrained");
+        assertTrue(onlooker.isAssignableFrom(constrained));
+    }
+
     @Test
     void noFurtherMemberOfTheSamplesIsExempted() throws IOException {
         assertEquals(192, readLines("replaced-samples-api.txt").size(), ADVICE);

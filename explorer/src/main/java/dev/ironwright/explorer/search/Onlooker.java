@@ -1,0 +1,7 @@
+package dev.ironwright.explorer.search;
+
+/// The older name of [DefaultMonitor].
+///
+/// @deprecated implement [DefaultMonitor]
+@Deprecated
+public interface Onlooker extends DefaultMonitor {}
