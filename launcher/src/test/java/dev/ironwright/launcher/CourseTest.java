@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.launcher.grading.CourseLab;
-import dev.ironwright.launcher.grading.LabLevel;
+import dev.ironwright.grader.CourseLab;
+import dev.ironwright.grader.LabLevel;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

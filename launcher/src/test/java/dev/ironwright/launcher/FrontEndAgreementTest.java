@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.operations.generate.CodeGeneration;
 import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.Variant;
+import dev.ironwright.reports.Severity;
 import dev.ironwright.workbench.claims.ProofMethod;
 import dev.ironwright.workbench.claims.ProofOptions;
 import dev.ironwright.workbench.claims.ProofTask;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.ironwright.launcher.grading.Zips;
+import dev.ironwright.grader.Zips;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

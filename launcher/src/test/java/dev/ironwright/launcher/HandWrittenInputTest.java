@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ironwright.grader.CourseLab;
+import dev.ironwright.grader.Handout;
 import dev.ironwright.invariants.scenario.Scenario;
-import dev.ironwright.launcher.grading.CourseLab;
-import dev.ironwright.launcher.grading.Handout;
 import dev.ironwright.protocols.loader.Loader;
 
 import org.junit.jupiter.api.Tag;

@@ -8,10 +8,10 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.operations.prove.LemmaPolicy;
 import dev.ironwright.operations.prove.ProofAttempt;
 import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.prover.ProofRequest;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.itf.ItfException;
-import dev.ironwright.invariants.itf.ItfFile;
+import dev.ironwright.reports.itf.ItfException;
+import dev.ironwright.reports.itf.ItfFile;
 import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.itf.ItfFile;
-import dev.ironwright.invariants.itf.StoredPaths;
+import dev.ironwright.reports.itf.ItfFile;
+import dev.ironwright.reports.itf.StoredPaths;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,8 @@ package dev.ironwright.launcher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.diagrams.machine.StateMachine;
+import dev.ironwright.diagrams.machine.StateMachineExtractor;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
@@ -11,8 +13,6 @@ import dev.ironwright.explorer.Trace.Transition;
 import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.StateClaims;
-import dev.ironwright.invariants.report.machine.StateMachine;
-import dev.ironwright.invariants.report.machine.StateMachineExtractor;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.Instance;

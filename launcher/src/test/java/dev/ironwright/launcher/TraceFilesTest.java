@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.search.SuccessorGenerator;
-import dev.ironwright.invariants.itf.ItfFile;
-import dev.ironwright.invariants.itf.ItfReplay;
-import dev.ironwright.invariants.itf.ItfWriter;
-import dev.ironwright.invariants.itf.TraceOrigin;
-import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.TraceTree;
+import dev.ironwright.reports.itf.ItfFile;
+import dev.ironwright.reports.itf.ItfReplay;
+import dev.ironwright.reports.itf.ItfWriter;
+import dev.ironwright.reports.itf.TraceOrigin;
 import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;

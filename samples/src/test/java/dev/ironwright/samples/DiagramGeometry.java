@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.PacketOutcome;
-import dev.ironwright.invariants.report.diagram.SequenceLayout;
-import dev.ironwright.invariants.report.diagram.SequenceLayout.ArrowLine;
-import dev.ironwright.invariants.report.diagram.SequenceLayout.Label;
-import dev.ironwright.invariants.report.diagram.SequenceLayout.LineTip;
-import dev.ironwright.invariants.report.diagram.SequenceLayout.RowLayout;
+import dev.ironwright.diagrams.SequenceDiagram.PacketOutcome;
+import dev.ironwright.diagrams.SequenceLayout;
+import dev.ironwright.diagrams.SequenceLayout.ArrowLine;
+import dev.ironwright.diagrams.SequenceLayout.Label;
+import dev.ironwright.diagrams.SequenceLayout.LineTip;
+import dev.ironwright.diagrams.SequenceLayout.RowLayout;
 
 import java.awt.geom.Line2D;
 import java.awt.geom.Point2D;

@@ -8,13 +8,13 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.Checker;
-import dev.ironwright.invariants.prover.ProofOutcome;
-import dev.ironwright.invariants.prover.ProofReport;
-import dev.ironwright.invariants.prover.ProofRequest;
-import dev.ironwright.invariants.prover.Prover;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.prover.ProofOutcome;
+import dev.ironwright.prover.ProofReport;
+import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.prover.Prover;
 import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;

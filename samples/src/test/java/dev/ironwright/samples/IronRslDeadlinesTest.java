@@ -5,16 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.prover.ProofFindings;
-import dev.ironwright.invariants.prover.ProofOutcome;
-import dev.ironwright.invariants.prover.ProofReport;
-import dev.ironwright.invariants.prover.ProofRequest;
-import dev.ironwright.invariants.prover.Prover;
-import dev.ironwright.invariants.prover.liveness.Remark;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.prover.ProofFindings;
+import dev.ironwright.prover.ProofOutcome;
+import dev.ironwright.prover.ProofReport;
+import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.prover.Prover;
+import dev.ironwright.prover.liveness.Remark;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -10,8 +10,6 @@ import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.explorer.tables.StateVectorCodec;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.FixedTuples;
-import dev.ironwright.invariants.prover.Prover;
-import dev.ironwright.invariants.prover.validation.TimelyWalks;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Deadline;
 import dev.ironwright.protocols.HostId;
@@ -22,6 +20,8 @@ import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.protocols.model.NowClocks;
+import dev.ironwright.prover.Prover;
+import dev.ironwright.prover.validation.TimelyWalks;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.StateClaims;
-import dev.ironwright.invariants.prover.ProofOutcome;
-import dev.ironwright.invariants.prover.ProofRequest;
-import dev.ironwright.invariants.prover.Prover;
-import dev.ironwright.invariants.prover.system.SymbolicClaim;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.prover.ProofOutcome;
+import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.prover.Prover;
+import dev.ironwright.prover.system.SymbolicClaim;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -8,15 +8,15 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.Checker;
-import dev.ironwright.invariants.prover.ProofOutcome.Undecided;
-import dev.ironwright.invariants.prover.ProofRequest;
-import dev.ironwright.invariants.prover.Prover;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.mutator.Mutator;
+import dev.ironwright.prover.ProofOutcome.Undecided;
+import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.prover.Prover;
 import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;

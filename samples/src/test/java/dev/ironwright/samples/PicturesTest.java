@@ -7,6 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ironwright.diagrams.FileFormats;
+import dev.ironwright.diagrams.HistoryDiagram;
+import dev.ironwright.diagrams.PictureColours;
+import dev.ironwright.diagrams.PictureDiagram;
+import dev.ironwright.diagrams.PictureDrawing;
+import dev.ironwright.diagrams.picture.StatePictures;
 import dev.ironwright.explorer.Checkpoints;
 import dev.ironwright.explorer.Checkpoints.Origin;
 import dev.ironwright.explorer.Control;
@@ -15,12 +21,6 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.checkpoint.SearchIdentity;
 import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.Checker;
-import dev.ironwright.invariants.report.diagram.FileFormats;
-import dev.ironwright.invariants.report.diagram.HistoryDiagram;
-import dev.ironwright.invariants.report.diagram.PictureColours;
-import dev.ironwright.invariants.report.diagram.PictureDiagram;
-import dev.ironwright.invariants.report.diagram.PictureDrawing;
-import dev.ironwright.invariants.report.picture.StatePictures;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.protocols.loader.Library;

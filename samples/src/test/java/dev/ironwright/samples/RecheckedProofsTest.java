@@ -9,12 +9,12 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import com.google.gson.Gson;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.prover.ProofRequest;
-import dev.ironwright.invariants.prover.Prover;
-import dev.ironwright.invariants.prover.liveness.LivenessResult;
-import dev.ironwright.invariants.prover.solver.QueryFolder;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.prover.Prover;
+import dev.ironwright.prover.liveness.LivenessResult;
+import dev.ironwright.prover.solver.QueryFolder;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

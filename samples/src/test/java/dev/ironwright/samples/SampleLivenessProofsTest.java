@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.prover.ProofOutcome;
-import dev.ironwright.invariants.prover.ProofRequest;
-import dev.ironwright.invariants.prover.Prover;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.prover.ProofOutcome;
+import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.prover.Prover;
 import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;

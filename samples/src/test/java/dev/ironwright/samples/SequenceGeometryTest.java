@@ -2,15 +2,15 @@ package dev.ironwright.samples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.ironwright.invariants.report.diagram.DiagramEvents;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.Arrow;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.DiagramRow;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.Lane;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.PacketOutcome;
-import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
-import dev.ironwright.invariants.report.diagram.SequenceLayout;
-import dev.ironwright.invariants.report.diagram.VisibleSequence;
+import dev.ironwright.diagrams.DiagramEvents;
+import dev.ironwright.diagrams.SequenceDiagram;
+import dev.ironwright.diagrams.SequenceDiagram.Arrow;
+import dev.ironwright.diagrams.SequenceDiagram.DiagramRow;
+import dev.ironwright.diagrams.SequenceDiagram.Lane;
+import dev.ironwright.diagrams.SequenceDiagram.PacketOutcome;
+import dev.ironwright.diagrams.SequenceDiagramBuilder;
+import dev.ironwright.diagrams.SequenceLayout;
+import dev.ironwright.diagrams.VisibleSequence;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
 import dev.ironwright.invariants.scenario.ScenarioReplayer;

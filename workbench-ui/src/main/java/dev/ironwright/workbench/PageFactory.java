@@ -2,7 +2,7 @@ package dev.ironwright.workbench;
 
 import atlantafx.base.theme.Styles;
 
-import dev.ironwright.invariants.report.diagram.ExportableContent;
+import dev.ironwright.diagrams.ExportableContent;
 import dev.ironwright.workbench.bounds.BoundsView;
 import dev.ironwright.workbench.claims.ClaimsPage;
 import dev.ironwright.workbench.cluster.ClusterView;

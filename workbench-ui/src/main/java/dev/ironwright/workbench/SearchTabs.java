@@ -1,6 +1,6 @@
 package dev.ironwright.workbench;
 
-import dev.ironwright.invariants.report.diagram.ExportableContent;
+import dev.ironwright.diagrams.ExportableContent;
 import dev.ironwright.workbench.commands.WorkbenchCommands;
 import dev.ironwright.workbench.machine.StateMachineView;
 import dev.ironwright.workbench.sampling.AnalysisTabs;

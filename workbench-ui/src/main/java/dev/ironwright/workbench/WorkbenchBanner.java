@@ -2,8 +2,8 @@ package dev.ironwright.workbench;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.TextFormat;
 import dev.ironwright.workbench.claims.ProofResult;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Command;

@@ -1,8 +1,8 @@
 package dev.ironwright.junit;
 
 import dev.ironwright.explorer.Doubt;
-import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.reports.Sentence;
 
 import org.opentest4j.AssertionFailedError;
 

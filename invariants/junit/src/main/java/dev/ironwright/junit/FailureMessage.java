@@ -1,20 +1,20 @@
 package dev.ironwright.junit;
 
 import dev.ironwright.explorer.Report;
-import dev.ironwright.invariants.itf.ItfWriter;
-import dev.ironwright.invariants.report.ExpectedVerdict;
-import dev.ironwright.invariants.report.ModelDescriptions;
-import dev.ironwright.invariants.report.VerdictSentence;
-import dev.ironwright.invariants.report.document.CounterexampleWriter;
-import dev.ironwright.invariants.report.text.AnsiStyle;
-import dev.ironwright.invariants.report.text.DocumentTextRenderer;
-import dev.ironwright.invariants.report.text.ModelErrorText;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ProtocolClass;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.reports.ExpectedVerdict;
+import dev.ironwright.reports.ModelDescriptions;
+import dev.ironwright.reports.VerdictSentence;
+import dev.ironwright.reports.document.CounterexampleWriter;
+import dev.ironwright.reports.itf.ItfWriter;
+import dev.ironwright.reports.text.AnsiStyle;
+import dev.ironwright.reports.text.DocumentTextRenderer;
+import dev.ironwright.reports.text.ModelErrorText;
 
 import java.util.ArrayList;
 import java.util.List;

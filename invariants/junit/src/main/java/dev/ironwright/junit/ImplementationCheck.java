@@ -1,12 +1,5 @@
 package dev.ironwright.junit;
 
-import dev.ironwright.invariants.itf.ItfFile;
-import dev.ironwright.invariants.itf.ItfWriter;
-import dev.ironwright.invariants.itf.TraceOrigin;
-import dev.ironwright.invariants.report.ModelDescriptions;
-import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.text.AnsiStyle;
-import dev.ironwright.invariants.report.text.TraceText;
 import dev.ironwright.junit.internal.CoverageRecorder;
 import dev.ironwright.junit.internal.DivergenceException;
 import dev.ironwright.junit.internal.SystemUnderTest;
@@ -21,6 +14,13 @@ import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.reports.ModelDescriptions;
+import dev.ironwright.reports.TraceTree;
+import dev.ironwright.reports.itf.ItfFile;
+import dev.ironwright.reports.itf.ItfWriter;
+import dev.ironwright.reports.itf.TraceOrigin;
+import dev.ironwright.reports.text.AnsiStyle;
+import dev.ironwright.reports.text.TraceText;
 
 import org.opentest4j.AssertionFailedError;
 

@@ -2,9 +2,6 @@ package dev.ironwright.junit;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Doubt;
-import dev.ironwright.invariants.prover.ProofRequest;
-import dev.ironwright.invariants.report.document.ReportDocument;
-import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.operations.generate.ExportSummary;
 import dev.ironwright.operations.prove.ExpectedProofVerdict;
 import dev.ironwright.operations.prove.LemmaPolicy;
@@ -12,6 +9,9 @@ import dev.ironwright.operations.prove.ProofAttempt;
 import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.reports.document.ReportDocument;
+import dev.ironwright.reports.text.DocumentTextRenderer;
 
 import org.opentest4j.AssertionFailedError;
 

@@ -8,12 +8,6 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.liveness.LivenessChecker;
 import dev.ironwright.invariants.liveness.LivenessReport;
-import dev.ironwright.invariants.options.SearchOptions;
-import dev.ironwright.invariants.report.AssumptionText;
-import dev.ironwright.invariants.report.CheckWarnings;
-import dev.ironwright.invariants.report.ExpectedVerdict;
-import dev.ironwright.invariants.report.SearchBounds;
-import dev.ironwright.invariants.report.document.CheckDoubts;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.protocols.Network;
@@ -27,6 +21,12 @@ import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.reports.AssumptionText;
+import dev.ironwright.reports.CheckWarnings;
+import dev.ironwright.reports.ExpectedVerdict;
+import dev.ironwright.reports.SearchBounds;
+import dev.ironwright.reports.document.CheckDoubts;
+import dev.ironwright.reports.options.SearchOptions;
 
 import org.opentest4j.AssertionFailedError;
 

@@ -3,14 +3,14 @@ package dev.ironwright.junit;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 
-import dev.ironwright.invariants.itf.ItfFile;
-import dev.ironwright.invariants.itf.ItfReplay;
-import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.reports.itf.ItfFile;
+import dev.ironwright.reports.itf.ItfReplay;
+import dev.ironwright.reports.options.CommandLineBuilder;
 
 import java.io.File;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Doubt;
-import dev.ironwright.invariants.itf.ItfFile;
+import dev.ironwright.reports.itf.ItfFile;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Change;

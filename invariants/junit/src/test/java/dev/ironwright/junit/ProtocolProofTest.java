@@ -133,7 +133,7 @@ class ProtocolProofTest {
 
         @Override
         protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            if (name.contains(".operations.prove.") || name.contains(".invariants.prover.")) {
+            if (name.contains(".operations.prove.") || name.contains(".ironwright.prover.")) {
                 throw new ClassNotFoundException(name);
             }
             return name.startsWith("dev.ironwright.junit.")

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.invariants.report.document.ReportDocument;
-import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.operations.check.CheckDocument;
 import dev.ironwright.operations.check.ModelCheck;
 import dev.ironwright.operations.generate.CodeGeneration;
@@ -15,6 +13,8 @@ import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.reports.document.ReportDocument;
+import dev.ironwright.reports.text.DocumentTextRenderer;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,6 @@ package dev.ironwright.launcher.cli;
 
 import com.google.common.collect.ImmutableMap;
 
-import dev.ironwright.invariants.report.Version;
-import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.launcher.cli.analysis.EstimateCommand;
 import dev.ironwright.launcher.cli.analysis.InductCommand;
 import dev.ironwright.launcher.cli.analysis.InferCommand;
@@ -31,6 +29,8 @@ import dev.ironwright.launcher.cli.trace.ScenarioCommand;
 import dev.ironwright.launcher.cli.trace.TraceCommand;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.ProcessOutput;
+import dev.ironwright.reports.Version;
+import dev.ironwright.reports.text.AnsiStyle;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;

@@ -2,7 +2,6 @@ package dev.ironwright.launcher.cli;
 
 import com.google.common.collect.ImmutableMap;
 
-import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.OptionSpecs;
@@ -11,6 +10,7 @@ import dev.ironwright.launcher.cli.trace.ScenarioChoice;
 import dev.ironwright.launcher.cli.trace.ScenarioChoice.BuiltInScenario;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.loader.Library;
+import dev.ironwright.reports.options.OptionException;
 
 import picocli.AutoComplete;
 import picocli.CommandLine;

@@ -1,7 +1,5 @@
 package dev.ironwright.launcher.cli;
 
-import dev.ironwright.invariants.options.CommandLineBuilder;
-import dev.ironwright.invariants.report.Version;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
@@ -13,6 +11,8 @@ import dev.ironwright.protocols.generator.project.ProjectName;
 import dev.ironwright.protocols.generator.project.ServiceProject;
 import dev.ironwright.protocols.generator.project.Template;
 import dev.ironwright.protocols.internal.Shell;
+import dev.ironwright.reports.Version;
+import dev.ironwright.reports.options.CommandLineBuilder;
 
 import picocli.CommandLine.Model.CommandSpec;
 

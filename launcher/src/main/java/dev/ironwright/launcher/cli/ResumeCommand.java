@@ -4,7 +4,6 @@ import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
 import dev.ironwright.explorer.cluster.CheckpointLocations;
 import dev.ironwright.explorer.cluster.ClusterProvider;
-import dev.ironwright.invariants.report.ExpectedVerdict;
 import dev.ironwright.launcher.cli.check.CheckArguments;
 import dev.ironwright.launcher.cli.check.CheckCommand;
 import dev.ironwright.launcher.cli.check.CheckpointArguments;
@@ -17,6 +16,7 @@ import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.loader.ModelPlace;
+import dev.ironwright.reports.ExpectedVerdict;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;

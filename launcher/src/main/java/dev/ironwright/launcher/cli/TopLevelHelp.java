@@ -1,12 +1,12 @@
 package dev.ironwright.launcher.cli;
 
-import static dev.ironwright.invariants.report.text.LineWrapper.padRight;
+import static dev.ironwright.reports.text.LineWrapper.padRight;
 
-import dev.ironwright.invariants.options.ProgramName;
-import dev.ironwright.invariants.report.text.AnsiStyle;
-import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.protocols.internal.Installation;
+import dev.ironwright.reports.options.ProgramName;
+import dev.ironwright.reports.text.AnsiStyle;
+import dev.ironwright.reports.text.LineWrapper;
 
 import java.util.ArrayList;
 import java.util.List;

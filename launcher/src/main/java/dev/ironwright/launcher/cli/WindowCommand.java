@@ -2,7 +2,6 @@ package dev.ironwright.launcher.cli;
 
 import com.google.common.base.Throwables;
 
-import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
@@ -11,6 +10,7 @@ import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.course.WindowCourse;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.ProcessEnvironment;
+import dev.ironwright.reports.text.LineWrapper;
 import dev.ironwright.workbench.WorkbenchApp;
 
 import picocli.CommandLine.Model.CommandSpec;

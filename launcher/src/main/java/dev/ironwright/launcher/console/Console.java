@@ -3,11 +3,11 @@ package dev.ironwright.launcher.console;
 import static dev.ironwright.launcher.console.ProcessEnvironment.StandardStream.ERR;
 import static dev.ironwright.launcher.console.ProcessEnvironment.StandardStream.OUT;
 
-import dev.ironwright.invariants.options.ProgramName;
-import dev.ironwright.invariants.report.document.ReportDocument;
-import dev.ironwright.invariants.report.text.AnsiStyle;
-import dev.ironwright.invariants.report.text.ControlCharacters;
-import dev.ironwright.invariants.report.text.DocumentTextRenderer;
+import dev.ironwright.reports.document.ReportDocument;
+import dev.ironwright.reports.options.ProgramName;
+import dev.ironwright.reports.text.AnsiStyle;
+import dev.ironwright.reports.text.ControlCharacters;
+import dev.ironwright.reports.text.DocumentTextRenderer;
 
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -1,7 +1,7 @@
 package dev.ironwright.launcher.console;
 
-import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.protocols.internal.OperatingSystem;
+import dev.ironwright.reports.text.AnsiStyle;
 
 import java.io.IOException;
 import java.nio.file.Files;

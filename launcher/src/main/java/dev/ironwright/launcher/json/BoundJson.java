@@ -1,7 +1,7 @@
 package dev.ironwright.launcher.json;
 
-import dev.ironwright.invariants.report.SearchBounds;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.SearchBounds;
 
 import org.jspecify.annotations.Nullable;
 

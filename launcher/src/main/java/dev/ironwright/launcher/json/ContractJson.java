@@ -1,6 +1,6 @@
 package dev.ironwright.launcher.json;
 
-import dev.ironwright.invariants.prover.ContractUse;
+import dev.ironwright.prover.ContractUse;
 
 import org.jspecify.annotations.Nullable;
 

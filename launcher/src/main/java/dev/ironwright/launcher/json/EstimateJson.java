@@ -5,12 +5,12 @@ import com.google.gson.annotations.SerializedName;
 
 import dev.ironwright.invariants.Estimate;
 import dev.ironwright.invariants.Growth;
-import dev.ironwright.invariants.advice.ReductionAdvice;
-import dev.ironwright.invariants.advice.SearchOverride;
-import dev.ironwright.invariants.advice.StateCount;
-import dev.ironwright.invariants.advice.StateSpaceSizeReport;
 import dev.ironwright.operations.estimate.StateSpaceEstimation;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.advice.ReductionAdvice;
+import dev.ironwright.reports.advice.SearchOverride;
+import dev.ironwright.reports.advice.StateCount;
+import dev.ironwright.reports.advice.StateSpaceSizeReport;
 
 import org.jspecify.annotations.Nullable;
 

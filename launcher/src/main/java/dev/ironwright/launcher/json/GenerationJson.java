@@ -3,7 +3,6 @@ package dev.ironwright.launcher.json;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Doubt;
-import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.operations.generate.CodeVerdict;
 import dev.ironwright.operations.generate.ComparisonCoverage;
 import dev.ironwright.operations.generate.Gap;
@@ -11,6 +10,7 @@ import dev.ironwright.operations.generate.GenerationResult;
 import dev.ironwright.operations.generate.Verification;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.generator.internal.equivalence.CodeProof;
+import dev.ironwright.reports.Sentence;
 
 import java.util.List;
 import java.util.Map;

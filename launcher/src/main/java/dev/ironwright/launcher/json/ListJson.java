@@ -2,11 +2,11 @@ package dev.ironwright.launcher.json;
 
 import com.google.gson.JsonObject;
 
-import dev.ironwright.invariants.itf.ItfWriter;
-import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.Variant;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.reports.ModelDescriptions;
+import dev.ironwright.reports.itf.ItfWriter;
 
 import java.util.List;
 import java.util.Map;

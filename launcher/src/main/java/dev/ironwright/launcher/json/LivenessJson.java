@@ -7,9 +7,9 @@ import dev.ironwright.invariants.liveness.BoundReliance;
 import dev.ironwright.invariants.liveness.LivenessClaimResult;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.liveness.ProofLinkReport;
-import dev.ironwright.invariants.report.AssumptionText;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.reports.AssumptionText;
 
 import org.jspecify.annotations.Nullable;
 

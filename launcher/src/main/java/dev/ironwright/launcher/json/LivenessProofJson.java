@@ -3,12 +3,12 @@ package dev.ironwright.launcher.json;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.prover.ProofFindings;
-import dev.ironwright.invariants.prover.ProofReport;
-import dev.ironwright.invariants.prover.liveness.LivenessResult;
-import dev.ironwright.invariants.report.AssumptionText;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.prover.ProofFindings;
+import dev.ironwright.prover.ProofReport;
+import dev.ironwright.prover.liveness.LivenessResult;
+import dev.ironwright.reports.AssumptionText;
 
 import org.jspecify.annotations.Nullable;
 

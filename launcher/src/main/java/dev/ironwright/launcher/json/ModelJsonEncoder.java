@@ -4,15 +4,15 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.itf.ItfValues;
-import dev.ironwright.invariants.itf.ItfWriter;
-import dev.ironwright.invariants.itf.TraceOrigin;
-import dev.ironwright.invariants.report.ModelDescriptions;
-import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.ValueTrees;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.ModelDescriptions;
+import dev.ironwright.reports.TraceTree;
+import dev.ironwright.reports.ValueTrees;
+import dev.ironwright.reports.itf.ItfValues;
+import dev.ironwright.reports.itf.ItfWriter;
+import dev.ironwright.reports.itf.TraceOrigin;
 
 import java.util.Map;
 import java.util.Optional;

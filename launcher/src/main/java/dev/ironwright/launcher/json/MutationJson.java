@@ -6,10 +6,10 @@ import com.google.gson.annotations.SerializedName;
 import dev.ironwright.explorer.Doubt;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.liveness.LivenessReport;
-import dev.ironwright.invariants.mutation.MutantOutcome;
-import dev.ironwright.invariants.mutation.MutantTrial;
-import dev.ironwright.invariants.mutation.MutationReport;
 import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.reports.mutation.MutantOutcome;
+import dev.ironwright.reports.mutation.MutantTrial;
+import dev.ironwright.reports.mutation.MutationReport;
 
 import org.jspecify.annotations.Nullable;
 

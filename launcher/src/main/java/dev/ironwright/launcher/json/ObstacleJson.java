@@ -5,9 +5,9 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.invariants.liveness.GoalObstacle;
-import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.TraceEvent;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,10 +5,6 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Doubt;
 import dev.ironwright.explorer.Report;
-import dev.ironwright.invariants.prover.OpenObligation;
-import dev.ironwright.invariants.prover.ProofFindings;
-import dev.ironwright.invariants.prover.ProofOutcome;
-import dev.ironwright.invariants.prover.validation.SolverCounterexample;
 import dev.ironwright.operations.prove.LivenessSection;
 import dev.ironwright.operations.prove.ProofCaveats;
 import dev.ironwright.operations.prove.ProofDocument;
@@ -16,6 +12,10 @@ import dev.ironwright.operations.prove.ProofInference;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.prover.OpenObligation;
+import dev.ironwright.prover.ProofFindings;
+import dev.ironwright.prover.ProofOutcome;
+import dev.ironwright.prover.validation.SolverCounterexample;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,9 +4,9 @@ import com.google.gson.JsonElement;
 
 import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.report.ValueText;
-import dev.ironwright.invariants.report.ValueTrees;
 import dev.ironwright.protocols.Action;
+import dev.ironwright.reports.ValueText;
+import dev.ironwright.reports.ValueTrees;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,11 +3,11 @@ package dev.ironwright.launcher.json;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
-import dev.ironwright.invariants.itf.ItfWriter;
 import dev.ironwright.invariants.liveness.StallReport;
-import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.ModelDescriptions;
+import dev.ironwright.reports.itf.ItfWriter;
 
 import org.jspecify.annotations.Nullable;
 

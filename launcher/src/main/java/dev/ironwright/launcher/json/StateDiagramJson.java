@@ -2,10 +2,10 @@ package dev.ironwright.launcher.json;
 
 import com.google.gson.annotations.SerializedName;
 
+import dev.ironwright.diagrams.machine.StateMachine;
+import dev.ironwright.diagrams.machine.TransitionLabel;
 import dev.ironwright.explorer.Report;
-import dev.ironwright.invariants.report.ValueText;
-import dev.ironwright.invariants.report.machine.StateMachine;
-import dev.ironwright.invariants.report.machine.TransitionLabel;
+import dev.ironwright.reports.ValueText;
 
 import java.util.List;
 import java.util.Map;

@@ -4,8 +4,8 @@ import com.google.gson.annotations.SerializedName;
 
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.liveness.RandomSearchRun;
-import dev.ironwright.invariants.report.CheckWarnings;
 import dev.ironwright.protocols.loader.Diagnostic;
+import dev.ironwright.reports.CheckWarnings;
 
 import java.util.ArrayList;
 import java.util.List;

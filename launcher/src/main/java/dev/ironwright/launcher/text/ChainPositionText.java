@@ -1,14 +1,14 @@
 package dev.ironwright.launcher.text;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
-import static dev.ironwright.invariants.report.text.LineWrapper.wrap;
+import static dev.ironwright.reports.TextFormat.formatCount;
+import static dev.ironwright.reports.text.LineWrapper.wrap;
 
 import dev.ironwright.invariants.liveness.ProofChainHistory;
 import dev.ironwright.invariants.liveness.ProofChainPosition;
-import dev.ironwright.invariants.report.ModelDescriptions;
-import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.operations.check.LivenessDetails;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.ModelDescriptions;
+import dev.ironwright.reports.text.AnsiStyle;
 
 import java.util.ArrayList;
 import java.util.List;

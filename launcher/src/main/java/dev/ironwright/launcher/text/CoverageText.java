@@ -1,7 +1,7 @@
 package dev.ironwright.launcher.text;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
-import static dev.ironwright.invariants.report.text.LineWrapper.wrap;
+import static dev.ironwright.reports.TextFormat.formatCount;
+import static dev.ironwright.reports.text.LineWrapper.wrap;
 
 import static java.util.Comparator.reverseOrder;
 
@@ -10,7 +10,7 @@ import dev.ironwright.explorer.Coverage.ActionCoverage;
 import dev.ironwright.explorer.Coverage.ClaimCoverage;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.reduction.TotalityReport;
-import dev.ironwright.invariants.report.text.AnsiStyle;
+import dev.ironwright.reports.text.AnsiStyle;
 
 import java.util.ArrayList;
 import java.util.List;

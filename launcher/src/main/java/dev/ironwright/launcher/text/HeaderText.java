@@ -1,11 +1,11 @@
 package dev.ironwright.launcher.text;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.reports.TextFormat.formatCount;
 
-import dev.ironwright.invariants.report.ModelDescriptions;
-import dev.ironwright.invariants.report.text.AnsiStyle;
-import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.ModelDescriptions;
+import dev.ironwright.reports.text.AnsiStyle;
+import dev.ironwright.reports.text.LineWrapper;
 
 import java.util.ArrayList;
 import java.util.List;

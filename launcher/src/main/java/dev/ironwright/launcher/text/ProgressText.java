@@ -1,14 +1,14 @@
 package dev.ironwright.launcher.text;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.reports.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.Forecast;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.launcher.console.ProgressLine;
 import dev.ironwright.operations.check.SymmetryHint;
 import dev.ironwright.operations.estimate.EstimateDocument;
+import dev.ironwright.reports.TextFormat;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package dev.ironwright.launcher.text;
 
-import static dev.ironwright.invariants.report.text.LineWrapper.wrap;
+import static dev.ironwright.reports.text.LineWrapper.wrap;
 
-import dev.ironwright.invariants.report.ModelDescriptions;
-import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Variant;
 import dev.ironwright.protocols.model.BoundsType.Bound;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.reports.ModelDescriptions;
+import dev.ironwright.reports.text.AnsiStyle;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,19 +1,19 @@
 package dev.ironwright.launcher.text;
 
-import static dev.ironwright.invariants.report.text.LineWrapper.wrap;
+import static dev.ironwright.reports.text.LineWrapper.wrap;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.StateClaims;
-import dev.ironwright.invariants.itf.ItfReplay.RejectionReason;
-import dev.ironwright.invariants.itf.ItfReplay.ReplayResult;
 import dev.ironwright.invariants.liveness.ProofChainProgress;
-import dev.ironwright.invariants.report.DisabledActionSummary;
-import dev.ironwright.invariants.report.ModelDescriptions;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.TraceEvent;
-import dev.ironwright.invariants.report.text.AnsiStyle;
-import dev.ironwright.invariants.report.text.TraceText;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.DisabledActionSummary;
+import dev.ironwright.reports.ModelDescriptions;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.TraceEvent;
+import dev.ironwright.reports.itf.ItfReplay.RejectionReason;
+import dev.ironwright.reports.itf.ItfReplay.ReplayResult;
+import dev.ironwright.reports.text.AnsiStyle;
+import dev.ironwright.reports.text.TraceText;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,20 +1,20 @@
 package dev.ironwright.launcher.text;
 
-import static dev.ironwright.invariants.report.text.LineWrapper.wrap;
+import static dev.ironwright.reports.text.LineWrapper.wrap;
 
 import static java.util.stream.Collectors.joining;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.intervention.ManualExecution;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.text.AnsiStyle;
-import dev.ironwright.invariants.report.text.TraceText;
 import dev.ironwright.invariants.scenario.AnswerGrade;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
 import dev.ironwright.invariants.scenario.ShortestPathFinder.PathResult;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.intervention.ManualExecution;
+import dev.ironwright.reports.text.AnsiStyle;
+import dev.ironwright.reports.text.TraceText;
 
 import java.util.ArrayList;
 import java.util.List;

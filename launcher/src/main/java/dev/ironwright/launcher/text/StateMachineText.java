@@ -1,12 +1,12 @@
 package dev.ironwright.launcher.text;
 
+import dev.ironwright.diagrams.machine.StateMachine;
+import dev.ironwright.diagrams.machine.StateMachine.Node;
+import dev.ironwright.diagrams.machine.TransitionLabel;
 import dev.ironwright.explorer.Report;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.machine.StateMachine;
-import dev.ironwright.invariants.report.machine.StateMachine.Node;
-import dev.ironwright.invariants.report.machine.TransitionLabel;
-import dev.ironwright.invariants.report.text.AnsiStyle;
-import dev.ironwright.invariants.report.text.LineWrapper;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.text.AnsiStyle;
+import dev.ironwright.reports.text.LineWrapper;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -17,10 +17,10 @@ import dev.ironwright.explorer.internal.simulation.RandomWalkSimulator;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.induction.Induction;
 import dev.ironwright.invariants.liveness.LivenessChecker;
-import dev.ironwright.invariants.mutation.MutantRunner;
-import dev.ironwright.invariants.prover.Prover;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.mutator.Mutator;
+import dev.ironwright.prover.Prover;
+import dev.ironwright.reports.mutation.MutantRunner;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -32,6 +32,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// Enforces the allowed dependencies between modules and packages.
 class ArchitectureTest {
@@ -64,8 +66,20 @@ class ArchitectureTest {
             this.mayUse = ImmutableSet.copyOf(mayUse);
         }
 
-        String packages() {
-            return "dev.ironwright." + name().toLowerCase(Locale.ROOT) + "..";
+        String[] packages() {
+            var roots =
+                    switch (this) {
+                        case INVARIANTS -> Stream.of("invariants", "prover", "reports", "diagrams");
+                        case LAUNCHER -> Stream.of("launcher", "grader");
+                        default -> Stream.of(name().toLowerCase(Locale.ROOT));
+                    };
+            return roots.map(root -> "dev.ironwright." + root + "..").toArray(String[]::new);
+        }
+
+        static String[] packagesOf(Set<Part> parts) {
+            return parts.stream()
+                    .flatMap(part -> Arrays.stream(part.packages()))
+                    .toArray(String[]::new);
         }
 
         boolean isEmpty() {
@@ -76,7 +90,7 @@ class ArchitectureTest {
             var parts = EnumSet.allOf(Part.class);
             parts.remove(this);
             parts.removeAll(mayUse);
-            return parts.stream().map(Part::packages).toArray(String[]::new);
+            return packagesOf(parts);
         }
     }
 
@@ -96,7 +110,7 @@ class ArchitectureTest {
     void eachModuleDependsOnlyOnItsPermittedModules(Part part) {
         noClasses()
                 .that()
-                .resideInAPackage(part.packages())
+                .resideInAnyPackage(part.packages())
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(part.forbidden())
@@ -109,7 +123,7 @@ class ArchitectureTest {
 
     @Test
     void everyClassBelongsToAKnownModule() {
-        var parts = Arrays.stream(Part.values()).map(Part::packages).toArray(String[]::new);
+        var parts = Part.packagesOf(EnumSet.allOf(Part.class));
         classes()
                 .should()
                 .resideInAnyPackage(parts)
@@ -122,7 +136,7 @@ class ArchitectureTest {
     void frontEndsCallEnginesOnlyThroughTheOperationsLayer() {
         noClasses()
                 .that()
-                .resideInAnyPackage(Part.LAUNCHER.packages(), Part.WORKBENCH.packages())
+                .resideInAnyPackage(Part.packagesOf(EnumSet.of(Part.LAUNCHER, Part.WORKBENCH)))
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(
@@ -191,7 +205,7 @@ class ArchitectureTest {
     void onlyTheProverDependsOnZ3() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("dev.ironwright.invariants.prover..")
+                .resideOutsideOfPackage("dev.ironwright.prover..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("com.microsoft.z3..", "tools.aqua..")
@@ -203,14 +217,14 @@ class ArchitectureTest {
     void onlyProofsInJUnitDependOnItsOptionalLibraries() {
         noClasses()
                 .that()
-                .resideInAPackage(Part.JUNIT.packages())
+                .resideInAnyPackage(Part.JUNIT.packages())
                 .and()
                 .haveNameNotMatching(".*\\.ProofRunner(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
                         "dev.ironwright.operations.prove..",
-                        "dev.ironwright.invariants.prover..",
+                        "dev.ironwright.prover..",
                         "dev.ironwright.invariants.induction..")
                 .because("tests that only check models must not need the solvers")
                 .check(code);
@@ -220,7 +234,7 @@ class ArchitectureTest {
     void onlyDiagramsDependOnTheLayoutLibrary() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("dev.ironwright.invariants.report.diagram..")
+                .resideOutsideOfPackage("dev.ironwright.diagrams..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.eclipse.elk..", "org.eclipse.emf..")

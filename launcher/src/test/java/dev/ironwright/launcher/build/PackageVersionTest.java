@@ -3,7 +3,7 @@ package dev.ironwright.launcher.build;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.report.Version;
+import dev.ironwright.reports.Version;
 
 import org.junit.jupiter.api.Test;
 

@@ -92,7 +92,7 @@ class Z3LibrariesTest {
         var loadedClasses = Files.readString(folder.resolve("classes.log"));
         assertTrue(loadedClasses.contains(Main.class.getName()));
         assertFalse(loadedClasses.contains("com.microsoft.z3"));
-        assertFalse(loadedClasses.contains("dev.ironwright.invariants.prover.Prover "));
+        assertFalse(loadedClasses.contains("dev.ironwright.prover.Prover "));
     }
 
     private Path reducedJar(String osName, String architecture) throws IOException {

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.options.CommandLineBuilder;
-import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.invariants.report.ExpectedVerdict;
 import dev.ironwright.protocols.internal.ClosestName;
+import dev.ironwright.reports.ExpectedVerdict;
+import dev.ironwright.reports.options.CommandLineBuilder;
+import dev.ironwright.reports.options.OptionException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

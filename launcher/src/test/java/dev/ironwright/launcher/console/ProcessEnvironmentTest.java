@@ -5,7 +5,7 @@ import static dev.ironwright.launcher.console.ProcessEnvironment.StandardStream.
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.ironwright.invariants.report.text.AnsiStyle;
+import dev.ironwright.reports.text.AnsiStyle;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -8,10 +8,10 @@ import dev.ironwright.explorer.Coverage.ClaimCoverage;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.liveness.LivenessReport;
-import dev.ironwright.invariants.report.Sentence;
-import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.operations.check.CheckDocument;
 import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.reports.Sentence;
+import dev.ironwright.reports.text.AnsiStyle;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -9,13 +9,13 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.Verdict.Limit;
 import dev.ironwright.explorer.store.FingerprintSet;
-import dev.ironwright.invariants.report.VerdictSentence;
-import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.reports.VerdictSentence;
+import dev.ironwright.reports.text.AnsiStyle;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

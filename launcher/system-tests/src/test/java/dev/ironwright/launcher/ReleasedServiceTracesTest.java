@@ -3,9 +3,9 @@ package dev.ironwright.launcher;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.itf.ItfFile;
-import dev.ironwright.invariants.itf.ItfReplay;
 import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.reports.itf.ItfFile;
+import dev.ironwright.reports.itf.ItfReplay;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

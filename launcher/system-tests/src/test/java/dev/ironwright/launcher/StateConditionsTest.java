@@ -9,8 +9,8 @@ import static dev.ironwright.launcher.ModelVersions.project;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.ironwright.invariants.report.Version;
 import dev.ironwright.protocols.generator.GenerationException;
+import dev.ironwright.reports.Version;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.Server;
 

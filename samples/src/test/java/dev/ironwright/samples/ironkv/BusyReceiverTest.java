@@ -10,11 +10,11 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.liveness.LivenessChecker;
-import dev.ironwright.invariants.report.document.CounterexampleWriter;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.reports.document.CounterexampleWriter;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

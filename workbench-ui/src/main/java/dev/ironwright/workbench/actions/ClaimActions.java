@@ -2,7 +2,6 @@ package dev.ironwright.workbench.actions;
 
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
-import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.operations.induct.LemmaInserter;
 import dev.ironwright.operations.prove.ProofAttempt;
 import dev.ironwright.operations.prove.SavedLemmas;
@@ -12,6 +11,7 @@ import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.prover.ProofRequest;
 import dev.ironwright.workbench.bounds.SearchFormViewModel;
 import dev.ironwright.workbench.claims.ClaimRow;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel;

@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.actions;
 
-import dev.ironwright.invariants.report.diagram.ExportResult;
-import dev.ironwright.invariants.report.diagram.ExportableContent;
+import dev.ironwright.diagrams.ExportResult;
+import dev.ironwright.diagrams.ExportableContent;
 import dev.ironwright.workbench.files.ExportWriter;
 import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.services.FileChoosers;

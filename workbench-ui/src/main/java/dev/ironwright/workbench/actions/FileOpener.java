@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.actions;
 
-import dev.ironwright.invariants.report.diagram.FileFormats;
+import dev.ironwright.diagrams.FileFormats;
 import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.workbench.files.TraceFileNames;
 import dev.ironwright.workbench.notices.NoticesViewModel;

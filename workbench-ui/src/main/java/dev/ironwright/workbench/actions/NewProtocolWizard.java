@@ -1,11 +1,11 @@
 package dev.ironwright.workbench.actions;
 
-import dev.ironwright.invariants.report.Version;
 import dev.ironwright.protocols.generator.parts.MavenWrapper;
 import dev.ironwright.protocols.generator.project.NewProject;
 import dev.ironwright.protocols.generator.project.ProjectName;
 import dev.ironwright.protocols.generator.project.Template;
 import dev.ironwright.protocols.internal.FileNames;
+import dev.ironwright.reports.Version;
 import dev.ironwright.workbench.files.ExportWriter;
 import dev.ironwright.workbench.questions.ConfirmationViewModel.Confirmation;
 import dev.ironwright.workbench.questions.ConfirmationViewModel.DialogChoice;

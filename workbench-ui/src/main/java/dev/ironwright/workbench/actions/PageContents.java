@@ -1,12 +1,12 @@
 package dev.ironwright.workbench.actions;
 
-import dev.ironwright.invariants.report.Sentence;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.document.ModelSummary;
 import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.operations.summary.SummaryBuilder;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.reports.Sentence;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.document.ModelSummary;
 import dev.ironwright.workbench.claims.SearchEvidence;
 import dev.ironwright.workbench.run.Banner;
 import dev.ironwright.workbench.run.ConfiguredModel;

@@ -5,10 +5,10 @@ import dev.ironwright.explorer.Checkpoints;
 import dev.ironwright.explorer.Checkpoints.Origin;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
-import dev.ironwright.invariants.options.ProgramName;
-import dev.ironwright.invariants.options.SavedCheckArguments;
-import dev.ironwright.invariants.options.SearchOptions;
 import dev.ironwright.protocols.internal.Shell;
+import dev.ironwright.reports.options.ProgramName;
+import dev.ironwright.reports.options.SavedCheckArguments;
+import dev.ironwright.reports.options.SearchOptions;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

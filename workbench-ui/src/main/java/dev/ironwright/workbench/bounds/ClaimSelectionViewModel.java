@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.bounds;
 
-import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.reports.ClaimKind;
 
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;

@@ -2,8 +2,8 @@ package dev.ironwright.workbench.bounds;
 
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.options.ProgramName;
 import dev.ironwright.protocols.Network;
+import dev.ironwright.reports.options.ProgramName;
 import dev.ironwright.workbench.controls.Buttons;
 
 import javafx.beans.property.ObjectProperty;

@@ -3,9 +3,9 @@ package dev.ironwright.workbench.bounds;
 import com.google.common.collect.ImmutableMap;
 
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.invariants.options.SearchOptions;
 import dev.ironwright.protocols.Network;
+import dev.ironwright.reports.options.OptionException;
+import dev.ironwright.reports.options.SearchOptions;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.ObjectBinding;

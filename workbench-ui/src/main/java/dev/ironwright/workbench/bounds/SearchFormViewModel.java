@@ -2,16 +2,16 @@ package dev.ironwright.workbench.bounds;
 
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.options.CommandLineBuilder;
-import dev.ironwright.invariants.options.SearchOptions;
-import dev.ironwright.invariants.prover.ProofRequest;
-import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.loader.Variant;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.reports.ModelDescriptions;
+import dev.ironwright.reports.options.CommandLineBuilder;
+import dev.ironwright.reports.options.SearchOptions;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.Settings;
 

@@ -2,7 +2,7 @@ package dev.ironwright.workbench.bounds;
 
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.options.SearchOptions;
+import dev.ironwright.reports.options.SearchOptions;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.ObjectBinding;

@@ -1,7 +1,5 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.prover.ProofOutline;
-import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.operations.prove.ProofAttempt;
 import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.protocols.Values;
@@ -9,6 +7,8 @@ import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.prover.ProofOutline;
+import dev.ironwright.reports.ClaimKind;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 

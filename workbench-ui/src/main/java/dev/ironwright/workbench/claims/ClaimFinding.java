@@ -1,10 +1,10 @@
 package dev.ironwright.workbench.claims;
 
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.operations.status.ClaimStatus;
 import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.operations.status.SearchedClaim;
+import dev.ironwright.reports.TextFormat;
 import dev.ironwright.workbench.run.ConfiguredModel;
 
 import java.util.ArrayList;

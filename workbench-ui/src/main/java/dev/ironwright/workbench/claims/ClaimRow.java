@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.report.ClaimKind;
-import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.operations.status.ClaimStatus;
+import dev.ironwright.reports.ClaimKind;
+import dev.ironwright.reports.TextFormat;
 
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.ironwright.workbench.claims;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.reports.TextFormat;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.BackgroundJob;

@@ -3,9 +3,9 @@ package dev.ironwright.workbench.claims;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 
-import dev.ironwright.invariants.prover.ProofOutline;
-import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.prover.ProofOutline;
+import dev.ironwright.reports.ClaimKind;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.reports.Severity;
 import dev.ironwright.workbench.run.Banner;
 
 import javafx.beans.binding.Bindings;

@@ -1,13 +1,13 @@
 package dev.ironwright.workbench.claims;
 
 import dev.ironwright.invariants.liveness.LivenessReport;
-import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.operations.status.ClaimStatus;
 import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Span;
+import dev.ironwright.prover.ProofRequest;
 import dev.ironwright.workbench.bounds.SearchFormViewModel;
 import dev.ironwright.workbench.results.store.ResultStore;
 import dev.ironwright.workbench.run.ConfiguredModel;

@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.claims;
 
 import dev.ironwright.invariants.Why.NoOrder;
-import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.protocols.history.History.Event;
 import dev.ironwright.protocols.history.Sequential;
+import dev.ironwright.reports.ValueText;
 import dev.ironwright.workbench.controls.Buttons;
 
 import javafx.scene.control.Label;

@@ -1,10 +1,10 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.prover.ContractUse;
-import dev.ironwright.invariants.report.AssumptionText;
 import dev.ironwright.operations.prove.ContractsSection;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.prover.ContractUse;
+import dev.ironwright.reports.AssumptionText;
 
 /// An assumption or a contract on which a claim rests.
 public record Premise(String name, Kind kind, String description) {

@@ -1,10 +1,10 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.document.ReportDocument;
-import dev.ironwright.invariants.report.document.TitledTrace;
-import dev.ironwright.invariants.report.text.AnsiStyle;
-import dev.ironwright.invariants.report.text.TraceText;
+import dev.ironwright.reports.TraceTree;
+import dev.ironwright.reports.document.ReportDocument;
+import dev.ironwright.reports.document.TitledTrace;
+import dev.ironwright.reports.text.AnsiStyle;
+import dev.ironwright.reports.text.TraceText;
 import dev.ironwright.workbench.claims.ProofResult.Line;
 import dev.ironwright.workbench.claims.ReportLine.Style;
 import dev.ironwright.workbench.run.ConfiguredModel;

@@ -3,9 +3,6 @@ package dev.ironwright.workbench.claims;
 import com.google.common.base.Preconditions;
 import com.google.common.base.Splitter;
 
-import dev.ironwright.invariants.options.OptionValueParser;
-import dev.ironwright.invariants.prover.ProofRequest;
-import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.operations.induct.InductionCheck;
 import dev.ironwright.operations.prove.ProofAttempt;
 import dev.ironwright.operations.prove.SavedLemmas;
@@ -13,6 +10,9 @@ import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.reports.ClaimKind;
+import dev.ironwright.reports.options.OptionValueParser;
 
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;

@@ -1,11 +1,11 @@
 package dev.ironwright.workbench.claims;
 
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
-import dev.ironwright.invariants.report.Sentence;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
-import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.reports.Sentence;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.document.DocumentBuilder;
+import dev.ironwright.reports.document.ReportDocument;
 
 import java.util.List;
 import java.util.Map;

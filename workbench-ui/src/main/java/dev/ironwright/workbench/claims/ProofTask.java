@@ -1,10 +1,6 @@
 package dev.ironwright.workbench.claims;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.prover.ProofFindings;
-import dev.ironwright.invariants.prover.ProofOutcome;
-import dev.ironwright.invariants.prover.ProofRequest;
-import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.operations.induct.InductionCheck;
 import dev.ironwright.operations.induct.InferenceCheck;
 import dev.ironwright.operations.prove.LemmaPolicy;
@@ -13,6 +9,10 @@ import dev.ironwright.operations.prove.ProofAttempt;
 import dev.ironwright.operations.prove.ProofDocument;
 import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.prover.ProofFindings;
+import dev.ironwright.prover.ProofOutcome;
+import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.reports.ClaimKind;
 import dev.ironwright.workbench.run.ConfiguredModel;
 
 import java.time.Duration;

@@ -3,10 +3,10 @@ package dev.ironwright.workbench.claims;
 import com.google.common.base.Stopwatch;
 
 import dev.ironwright.invariants.induction.domain.InductionException;
-import dev.ironwright.invariants.prover.ProofRequest;
-import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.reports.document.ReportDocument;
 import dev.ironwright.workbench.claims.ProofResult.ClaimOutcome;
 import dev.ironwright.workbench.claims.ProofResult.Line;
 import dev.ironwright.workbench.run.ConfiguredModel;

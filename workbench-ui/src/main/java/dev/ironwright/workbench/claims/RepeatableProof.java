@@ -3,9 +3,9 @@ package dev.ironwright.workbench.claims;
 import com.google.common.collect.Maps;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.prover.ProofRequest;
 import dev.ironwright.workbench.run.ConfiguredModel;
 
 import java.time.Duration;

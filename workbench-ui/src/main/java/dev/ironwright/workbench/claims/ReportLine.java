@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.document.DocumentBlock;
-import dev.ironwright.invariants.report.document.ReportDocument;
-import dev.ironwright.invariants.report.text.DocumentTextRenderer;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.document.DocumentBlock;
+import dev.ironwright.reports.document.ReportDocument;
+import dev.ironwright.reports.text.DocumentTextRenderer;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 

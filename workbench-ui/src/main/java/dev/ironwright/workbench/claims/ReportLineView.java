@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.document.DocumentBlock;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.document.DocumentBlock;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.CodeWrapping;
 import dev.ironwright.workbench.controls.CopyableTextField;

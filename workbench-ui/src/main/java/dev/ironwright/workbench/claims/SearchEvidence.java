@@ -2,7 +2,7 @@ package dev.ironwright.workbench.claims;
 
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.liveness.LivenessReport;
-import dev.ironwright.invariants.report.ClaimKind;
+import dev.ironwright.reports.ClaimKind;
 import dev.ironwright.workbench.run.ConfiguredModel;
 
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.operations.status.ClaimVerdict;
+import dev.ironwright.reports.Severity;
 import dev.ironwright.workbench.claims.ClaimTree.ClaimEntry;
 import dev.ironwright.workbench.claims.ClaimTree.Entry;
 import dev.ironwright.workbench.claims.ClaimTree.PremiseEntry;

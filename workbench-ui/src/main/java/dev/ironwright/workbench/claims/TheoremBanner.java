@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.TextFormat;
 import dev.ironwright.workbench.run.Banner;
 
 import java.util.ArrayList;

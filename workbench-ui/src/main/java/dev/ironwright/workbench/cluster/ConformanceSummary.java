@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.cluster;
 
 import dev.ironwright.invariants.conform.ConformanceResult;
-import dev.ironwright.invariants.report.CallFormatter;
-import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.reports.CallFormatter;
+import dev.ironwright.reports.TextFormat;
 import dev.ironwright.workbench.services.ConformanceProgress;
 
 import java.util.ArrayList;

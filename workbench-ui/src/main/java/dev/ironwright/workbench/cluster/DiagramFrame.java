@@ -1,10 +1,10 @@
 package dev.ironwright.workbench.cluster;
 
 import dev.ironwright.invariants.conform.RecentSteps;
-import dev.ironwright.invariants.intervention.ManualExecution;
-import dev.ironwright.invariants.intervention.UserInterventions;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Shape;
+import dev.ironwright.reports.intervention.ManualExecution;
+import dev.ironwright.reports.intervention.UserInterventions;
 import dev.ironwright.workbench.explore.hosts.HostViewContent;
 import dev.ironwright.workbench.trace.ControlledTraceViewModel.TraceContent;
 

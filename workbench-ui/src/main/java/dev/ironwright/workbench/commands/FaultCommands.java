@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.commands;
 
-import dev.ironwright.invariants.intervention.NetworkFaults;
+import dev.ironwright.reports.intervention.NetworkFaults;
 import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.explore.StoryEvents;
 import dev.ironwright.workbench.platform.Shortcut;

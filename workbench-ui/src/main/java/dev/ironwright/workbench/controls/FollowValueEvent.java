@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.controls;
 
-import dev.ironwright.invariants.report.flow.ValueLocation;
+import dev.ironwright.reports.flow.ValueLocation;
 
 import javafx.event.Event;
 import javafx.event.EventType;

@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.controls;
 
-import dev.ironwright.invariants.report.diagram.PictureColours;
+import dev.ironwright.diagrams.PictureColours;
 import dev.ironwright.protocols.Shape;
 import dev.ironwright.workbench.theme.Palette;
 

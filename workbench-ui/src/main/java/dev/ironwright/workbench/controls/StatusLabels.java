@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.controls;
 
-import dev.ironwright.invariants.intervention.HostStatus;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.reports.intervention.HostStatus;
 
 import javafx.scene.control.Label;
 import javafx.scene.layout.Region;

@@ -1,12 +1,12 @@
 package dev.ironwright.workbench.course;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.reports.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.itf.PortableTrace;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.reports.itf.PortableTrace;
 import dev.ironwright.workbench.course.GradingState.Phase;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackendServices;

@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.explore;
 
+import dev.ironwright.diagrams.SequenceDiagram;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.ReadInbox;

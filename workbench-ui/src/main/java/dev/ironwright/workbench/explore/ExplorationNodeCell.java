@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.explore;
 
 import dev.ironwright.explorer.Step;
-import dev.ironwright.invariants.report.CallFormatter;
-import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.ValueText;
+import dev.ironwright.reports.CallFormatter;
+import dev.ironwright.reports.TraceTree;
+import dev.ironwright.reports.ValueText;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.theme.Icons;

@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.explore;
 
-import dev.ironwright.invariants.report.CallFormatter;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.reports.CallFormatter;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.TraceTree;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.explore.ShortestPathViewModel.SearchStatus;

@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.explore;
 
-import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.protocols.internal.ModelArgument;
+import dev.ironwright.reports.TraceTree;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.Panes;

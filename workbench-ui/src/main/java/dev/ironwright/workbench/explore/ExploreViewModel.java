@@ -3,7 +3,7 @@ package dev.ironwright.workbench.explore;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.intervention.ManualExecution;
+import dev.ironwright.reports.intervention.ManualExecution;
 import dev.ironwright.workbench.explore.hosts.ActionListRow;
 import dev.ironwright.workbench.explore.hosts.ActionListViewModel;
 import dev.ironwright.workbench.explore.steps.AvailableSteps;

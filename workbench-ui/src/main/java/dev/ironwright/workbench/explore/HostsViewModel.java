@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.explore;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.intervention.UserInterventions;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.reports.intervention.UserInterventions;
 import dev.ironwright.workbench.explore.hosts.ActionListViewModel;
 import dev.ironwright.workbench.explore.hosts.HostControls;
 import dev.ironwright.workbench.explore.tree.ExplorationHistory;

@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.explore;
 
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
-import dev.ironwright.invariants.report.explain.Provenance;
+import dev.ironwright.diagrams.SequenceDiagram;
+import dev.ironwright.reports.explain.Provenance;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationSession;
 import dev.ironwright.workbench.services.BackendServices;

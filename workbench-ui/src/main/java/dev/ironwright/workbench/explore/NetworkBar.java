@@ -2,9 +2,9 @@ package dev.ironwright.workbench.explore;
 
 import com.google.common.collect.ImmutableSet;
 
-import dev.ironwright.invariants.intervention.NetworkFaults;
-import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.intervention.NetworkFaults;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 

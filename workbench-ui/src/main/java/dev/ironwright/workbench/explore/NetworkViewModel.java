@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.explore;
 
-import dev.ironwright.invariants.intervention.NetworkFaults;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.reports.intervention.NetworkFaults;
 
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;

@@ -2,8 +2,8 @@ package dev.ironwright.workbench.explore;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.CallFormatter;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.PlaceholderPane;

@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.explore;
 
-import dev.ironwright.invariants.report.diagram.DiagramEvents;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
-import dev.ironwright.invariants.report.overview.TraceOverview;
+import dev.ironwright.diagrams.DiagramEvents;
+import dev.ironwright.diagrams.SequenceDiagram;
+import dev.ironwright.reports.overview.TraceOverview;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationSession;
 import dev.ironwright.workbench.picture.ExecutionDiagrams;

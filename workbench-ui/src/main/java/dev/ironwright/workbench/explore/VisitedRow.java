@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.explore;
 
-import dev.ironwright.invariants.intervention.FaultEvent;
+import dev.ironwright.reports.intervention.FaultEvent;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 
 import java.util.List;

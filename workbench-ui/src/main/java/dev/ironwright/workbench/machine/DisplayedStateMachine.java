@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.machine;
 
-import dev.ironwright.invariants.report.diagram.StateDiagram;
-import dev.ironwright.invariants.report.machine.StateMachine;
-import dev.ironwright.invariants.report.machine.StateMachineExtractor;
+import dev.ironwright.diagrams.StateDiagram;
+import dev.ironwright.diagrams.machine.StateMachine;
+import dev.ironwright.diagrams.machine.StateMachineExtractor;
 
 import java.util.List;
 import java.util.Optional;

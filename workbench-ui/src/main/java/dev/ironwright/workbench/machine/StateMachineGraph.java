@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.machine;
 
-import dev.ironwright.invariants.report.diagram.Pen;
-import dev.ironwright.invariants.report.diagram.StateDiagram;
-import dev.ironwright.invariants.report.diagram.StateDiagram.EdgeLine;
-import dev.ironwright.invariants.report.diagram.StateDiagram.NodeBox;
+import dev.ironwright.diagrams.Pen;
+import dev.ironwright.diagrams.StateDiagram;
+import dev.ironwright.diagrams.StateDiagram.EdgeLine;
+import dev.ironwright.diagrams.StateDiagram.NodeBox;
 import dev.ironwright.workbench.controls.Buttons;
 
 import javafx.css.PseudoClass;

@@ -2,8 +2,8 @@ package dev.ironwright.workbench.machine;
 
 import atlantafx.base.theme.Styles;
 
-import dev.ironwright.invariants.report.machine.StateMachine;
-import dev.ironwright.invariants.report.machine.TransitionLabel;
+import dev.ironwright.diagrams.machine.StateMachine;
+import dev.ironwright.diagrams.machine.TransitionLabel;
 
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.css.PseudoClass;

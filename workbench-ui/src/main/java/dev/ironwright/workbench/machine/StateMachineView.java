@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.machine;
 
-import dev.ironwright.invariants.report.diagram.ExportableContent;
+import dev.ironwright.diagrams.ExportableContent;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.CopyableTextField;
 import dev.ironwright.workbench.controls.Panes;

@@ -1,13 +1,13 @@
 package dev.ironwright.workbench.machine;
 
+import dev.ironwright.diagrams.ExportableContent;
+import dev.ironwright.diagrams.FileFormats;
+import dev.ironwright.diagrams.FileFormats.MachineWithTracePath;
+import dev.ironwright.diagrams.machine.StateMachineExtractor;
+import dev.ironwright.diagrams.machine.TracePath;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.options.CommandLineBuilder;
-import dev.ironwright.invariants.report.diagram.ExportableContent;
-import dev.ironwright.invariants.report.diagram.FileFormats;
-import dev.ironwright.invariants.report.diagram.FileFormats.MachineWithTracePath;
-import dev.ironwright.invariants.report.machine.StateMachineExtractor;
-import dev.ironwright.invariants.report.machine.TracePath;
+import dev.ironwright.reports.options.CommandLineBuilder;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 

@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.machine;
 
-import dev.ironwright.invariants.report.machine.TracePath;
+import dev.ironwright.diagrams.machine.TracePath;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.picture;
 
-import dev.ironwright.invariants.report.diagram.ExportableContent;
+import dev.ironwright.diagrams.ExportableContent;
 import dev.ironwright.workbench.controls.DiagramSelector.Diagram;
 import dev.ironwright.workbench.machine.StateMachineView;
 import dev.ironwright.workbench.theme.Palette;

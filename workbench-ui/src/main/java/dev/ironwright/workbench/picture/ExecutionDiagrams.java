@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.picture;
 
-import dev.ironwright.invariants.report.overview.TraceOverview;
+import dev.ironwright.reports.overview.TraceOverview;
 import dev.ironwright.workbench.machine.StateMachineViewModel;
 import dev.ironwright.workbench.services.Threads;
 

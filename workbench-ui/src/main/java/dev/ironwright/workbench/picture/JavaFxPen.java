@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.picture;
 
-import dev.ironwright.invariants.report.diagram.Pen;
+import dev.ironwright.diagrams.Pen;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.theme.Fonts;
 

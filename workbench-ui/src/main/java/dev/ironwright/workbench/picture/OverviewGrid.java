@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.picture;
 
-import dev.ironwright.invariants.intervention.HostStatus;
-import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.overview.TraceOverview;
-import dev.ironwright.invariants.report.picture.OverviewTable;
+import dev.ironwright.diagrams.picture.OverviewTable;
+import dev.ironwright.reports.TraceTree;
+import dev.ironwright.reports.intervention.HostStatus;
+import dev.ironwright.reports.overview.TraceOverview;
 import dev.ironwright.workbench.controls.FollowValueEvent;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.ShapeNodeFactory;

@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.picture;
 
-import dev.ironwright.invariants.report.overview.TraceOverview;
-import dev.ironwright.invariants.report.picture.OverviewTable;
+import dev.ironwright.diagrams.picture.OverviewTable;
+import dev.ironwright.reports.overview.TraceOverview;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 

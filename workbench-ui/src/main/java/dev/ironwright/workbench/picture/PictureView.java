@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.picture;
 
-import dev.ironwright.invariants.report.diagram.ExportableContent;
-import dev.ironwright.invariants.report.diagram.PictureColours;
+import dev.ironwright.diagrams.ExportableContent;
+import dev.ironwright.diagrams.PictureColours;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.ZoomPane;
 import dev.ironwright.workbench.picture.StateDrawingKind.StateDrawing;

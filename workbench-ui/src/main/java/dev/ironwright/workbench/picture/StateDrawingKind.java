@@ -1,15 +1,15 @@
 package dev.ironwright.workbench.picture;
 
+import dev.ironwright.diagrams.Drawing;
+import dev.ironwright.diagrams.ExportableContent;
+import dev.ironwright.diagrams.FileFormats;
+import dev.ironwright.diagrams.HistoryDiagram;
+import dev.ironwright.diagrams.HistoryDrawing;
+import dev.ironwright.diagrams.PictureColours;
+import dev.ironwright.diagrams.PictureDiagram;
+import dev.ironwright.diagrams.PictureDrawing;
+import dev.ironwright.diagrams.picture.StatePictures;
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.invariants.report.diagram.Drawing;
-import dev.ironwright.invariants.report.diagram.ExportableContent;
-import dev.ironwright.invariants.report.diagram.FileFormats;
-import dev.ironwright.invariants.report.diagram.HistoryDiagram;
-import dev.ironwright.invariants.report.diagram.HistoryDrawing;
-import dev.ironwright.invariants.report.diagram.PictureColours;
-import dev.ironwright.invariants.report.diagram.PictureDiagram;
-import dev.ironwright.invariants.report.diagram.PictureDrawing;
-import dev.ironwright.invariants.report.picture.StatePictures;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;

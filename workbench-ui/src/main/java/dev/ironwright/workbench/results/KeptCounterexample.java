@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.results;
 
-import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.reports.TextFormat;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import java.util.ArrayList;

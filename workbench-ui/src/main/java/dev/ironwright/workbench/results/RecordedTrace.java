@@ -1,14 +1,14 @@
 package dev.ironwright.workbench.results;
 
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.report.ModelDescriptions;
-import dev.ironwright.invariants.report.StallMarks;
-import dev.ironwright.invariants.report.TraceEvent;
-import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.reports.ModelDescriptions;
+import dev.ironwright.reports.StallMarks;
+import dev.ironwright.reports.TraceEvent;
+import dev.ironwright.reports.TraceTree;
 import dev.ironwright.workbench.explore.tree.StepMatcher;
 import dev.ironwright.workbench.explore.tree.ValueDistance;
 import dev.ironwright.workbench.run.ConfiguredModel;

@@ -1,12 +1,12 @@
 package dev.ironwright.workbench.results;
 
 import dev.ironwright.invariants.liveness.LivenessReport;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.VerdictSentence;
-import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.VerdictSentence;
+import dev.ironwright.reports.document.ReportDocument;
 import dev.ironwright.workbench.results.store.ResultStore;
 import dev.ironwright.workbench.run.Banner;
 import dev.ironwright.workbench.run.ConfiguredModel;

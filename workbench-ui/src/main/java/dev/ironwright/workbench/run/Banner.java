@@ -2,10 +2,10 @@ package dev.ironwright.workbench.run;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.ironwright.invariants.report.Sentence;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.document.DocumentBlock;
-import dev.ironwright.invariants.report.document.ReportDocument;
+import dev.ironwright.reports.Sentence;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.document.DocumentBlock;
+import dev.ironwright.reports.document.ReportDocument;
 
 import java.util.ArrayList;
 import java.util.stream.Stream;

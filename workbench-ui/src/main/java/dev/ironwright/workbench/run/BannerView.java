@@ -2,8 +2,8 @@ package dev.ironwright.workbench.run;
 
 import atlantafx.base.theme.Styles;
 
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.TextFormat;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Icons;
 

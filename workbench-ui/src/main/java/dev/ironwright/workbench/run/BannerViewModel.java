@@ -3,11 +3,11 @@ package dev.ironwright.workbench.run;
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.invariants.liveness.Stall;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.document.StallWriter;
 import dev.ironwright.operations.check.SearchStatistics;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.document.StallWriter;
 import dev.ironwright.workbench.platform.Shortcut;
 
 import javafx.beans.binding.Bindings;

@@ -3,8 +3,8 @@ package dev.ironwright.workbench.run;
 import dev.ironwright.explorer.Coverage.ActionCoverage;
 import dev.ironwright.explorer.Coverage.ClaimCoverage;
 import dev.ironwright.explorer.Report;
-import dev.ironwright.invariants.report.ClaimKind;
-import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.reports.ClaimKind;
+import dev.ironwright.reports.TextFormat;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.run;
 
-import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.reports.TextFormat;
 import dev.ironwright.workbench.controls.ZoomAwareCanvas;
 import dev.ironwright.workbench.run.SearchHistory.Sample;
 import dev.ironwright.workbench.theme.Fonts;

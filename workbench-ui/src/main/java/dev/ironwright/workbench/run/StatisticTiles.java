@@ -2,7 +2,7 @@ package dev.ironwright.workbench.run;
 
 import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.reports.TextFormat;
 
 import java.util.List;
 import java.util.Optional;

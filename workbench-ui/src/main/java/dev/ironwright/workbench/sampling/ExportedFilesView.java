@@ -6,8 +6,8 @@ import atlantafx.base.theme.Tweaks;
 import com.google.common.collect.BiMap;
 import com.google.common.collect.HashBiMap;
 
-import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.operations.generate.GenerationResult.WrittenProject;
+import dev.ironwright.reports.TextFormat;
 import dev.ironwright.workbench.code.JavaCodeEditor;
 import dev.ironwright.workbench.controls.Panes;
 

@@ -1,13 +1,13 @@
 package dev.ironwright.workbench.sampling;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
-import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.operations.generate.GenerationResult;
 import dev.ironwright.operations.generate.Verification;
 import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.document.DocumentBuilder;
+import dev.ironwright.reports.document.ReportDocument;
 import dev.ironwright.workbench.claims.RepeatableProof;
 import dev.ironwright.workbench.run.ConfiguredModel;
 

@@ -2,8 +2,8 @@ package dev.ironwright.workbench.sampling;
 
 import atlantafx.base.theme.Styles;
 
-import dev.ironwright.invariants.mutation.MutantOutcome;
-import dev.ironwright.invariants.mutation.MutantTrial;
+import dev.ironwright.reports.mutation.MutantOutcome;
+import dev.ironwright.reports.mutation.MutantTrial;
 import dev.ironwright.workbench.theme.Icons;
 
 import javafx.beans.property.ReadOnlyObjectWrapper;

@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.sampling;
 
-import dev.ironwright.invariants.mutation.MutantOutcome;
-import dev.ironwright.invariants.mutation.MutantTrial;
 import dev.ironwright.operations.mutate.MutationDocument;
 import dev.ironwright.protocols.mutator.Mutant;
+import dev.ironwright.reports.mutation.MutantOutcome;
+import dev.ironwright.reports.mutation.MutantTrial;
 import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.claims.ReportLine.Style;
 import dev.ironwright.workbench.claims.ReportLineView;

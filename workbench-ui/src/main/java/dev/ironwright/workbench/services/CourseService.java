@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.services;
 
-import dev.ironwright.invariants.itf.PortableTrace;
+import dev.ironwright.reports.itf.PortableTrace;
 
 import java.io.IOException;
 import java.nio.file.Path;

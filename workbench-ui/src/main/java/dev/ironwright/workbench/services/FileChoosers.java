@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.services;
 
-import dev.ironwright.invariants.report.diagram.FileFormats;
+import dev.ironwright.diagrams.FileFormats;
 
 import java.nio.file.Path;
 import java.util.Optional;

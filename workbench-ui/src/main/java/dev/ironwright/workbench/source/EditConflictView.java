@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.source;
 
-import dev.ironwright.invariants.report.LineDiff;
+import dev.ironwright.reports.LineDiff;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.platform.Shortcut;

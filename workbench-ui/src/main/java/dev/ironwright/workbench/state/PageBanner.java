@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.state;
 
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.document.TitledTrace;
 import dev.ironwright.workbench.claims.ClaimsBanner;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel;
 import dev.ironwright.workbench.results.SearchResults;

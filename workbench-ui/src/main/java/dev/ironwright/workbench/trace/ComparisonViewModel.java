@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.trace;
 
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.diagrams.SequenceDiagram;
+import dev.ironwright.reports.TextFormat;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.trace.model.AbstractTraceSelection;

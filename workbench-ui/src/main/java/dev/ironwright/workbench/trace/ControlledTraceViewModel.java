@@ -1,11 +1,11 @@
 package dev.ironwright.workbench.trace;
 
+import dev.ironwright.diagrams.SequenceDiagram;
+import dev.ironwright.diagrams.SequenceDiagramBuilder;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.intervention.ManualExecution;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
-import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.intervention.ManualExecution;
 import dev.ironwright.workbench.trace.model.AbstractTraceSelection;
 import dev.ironwright.workbench.trace.model.PacketLine;
 import dev.ironwright.workbench.trace.model.StateCard;

@@ -2,9 +2,9 @@ package dev.ironwright.workbench.trace;
 
 import atlantafx.base.theme.Styles;
 
-import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.document.StallWriter;
-import dev.ironwright.invariants.report.overview.LoopFocus;
+import dev.ironwright.reports.TraceTree;
+import dev.ironwright.reports.document.StallWriter;
+import dev.ironwright.reports.overview.LoopFocus;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;

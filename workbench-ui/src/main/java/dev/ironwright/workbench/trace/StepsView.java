@@ -2,7 +2,7 @@ package dev.ironwright.workbench.trace;
 
 import com.google.common.collect.Iterables;
 
-import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.reports.TraceTree;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Icons;

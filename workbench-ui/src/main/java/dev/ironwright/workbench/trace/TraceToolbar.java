@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.trace;
 
-import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.reports.TraceTree;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.platform.Shortcut;

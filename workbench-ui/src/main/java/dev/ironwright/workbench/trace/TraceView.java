@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.trace;
 
-import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.overview.TraceOverview;
 import dev.ironwright.protocols.Chain;
+import dev.ironwright.reports.TraceTree;
+import dev.ironwright.reports.overview.TraceOverview;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.CopyableTextField;

@@ -2,10 +2,10 @@ package dev.ironwright.workbench.trace;
 
 import com.google.common.primitives.Ints;
 
+import dev.ironwright.diagrams.SequenceDiagram;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.reports.TraceTree;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;

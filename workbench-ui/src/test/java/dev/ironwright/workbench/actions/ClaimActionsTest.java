@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.SymmetryUse;
-import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.operations.status.ClaimVerdict;
+import dev.ironwright.reports.Severity;
 import dev.ironwright.workbench.claims.ClaimFinding;
 import dev.ironwright.workbench.claims.ClaimRow;
 import dev.ironwright.workbench.claims.SearchEvidence;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.options.CommandLineBuilder;
-import dev.ironwright.invariants.options.SearchOptions;
 import dev.ironwright.protocols.Network;
+import dev.ironwright.reports.options.CommandLineBuilder;
+import dev.ironwright.reports.options.SearchOptions;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

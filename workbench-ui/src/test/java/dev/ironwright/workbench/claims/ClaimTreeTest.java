@@ -3,9 +3,9 @@ package dev.ironwright.workbench.claims;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.prover.ProofOutline;
-import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.operations.status.ClaimStatus;
+import dev.ironwright.prover.ProofOutline;
+import dev.ironwright.reports.ClaimKind;
 import dev.ironwright.workbench.claims.ClaimTree.Branch;
 import dev.ironwright.workbench.claims.ClaimTree.ClaimEntry;
 import dev.ironwright.workbench.fixtures.ManualExecutors;

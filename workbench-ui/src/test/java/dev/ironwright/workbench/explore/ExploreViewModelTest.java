@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.diagrams.SequenceDiagram;
 import dev.ironwright.workbench.explore.hosts.ActionListRow;
 import dev.ironwright.workbench.explore.hosts.ActionListViewModel.LoadStatus;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;

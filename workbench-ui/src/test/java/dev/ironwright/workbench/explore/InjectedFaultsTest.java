@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.diagrams.SequenceDiagram;
+import dev.ironwright.diagrams.SequenceDiagramBuilder;
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.intervention.NetworkFaults;
-import dev.ironwright.invariants.intervention.UserInterventions;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
-import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.reports.intervention.NetworkFaults;
+import dev.ironwright.reports.intervention.UserInterventions;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.files.ExportWriter;

@@ -2,7 +2,7 @@ package dev.ironwright.workbench.explore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.ironwright.invariants.intervention.InterventionDirectives;
+import dev.ironwright.reports.intervention.InterventionDirectives;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.files.ExportWriter;

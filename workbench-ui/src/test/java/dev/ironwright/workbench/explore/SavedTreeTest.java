@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableMultiset;
 
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.intervention.NetworkFaults;
-import dev.ironwright.invariants.intervention.UserInterventions;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.reports.intervention.NetworkFaults;
+import dev.ironwright.reports.intervention.UserInterventions;
 import dev.ironwright.testing.Seeds;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.reports.Severity;
 import dev.ironwright.workbench.claims.ProofMethod;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.notices.NoticesViewModel;

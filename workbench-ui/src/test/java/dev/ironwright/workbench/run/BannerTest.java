@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.Verdict.Limit;
-import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.reports.Severity;
 import dev.ironwright.workbench.fixtures.Relays;
 
 import org.junit.jupiter.api.Test;

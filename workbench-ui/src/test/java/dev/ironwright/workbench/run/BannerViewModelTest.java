@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.protocols.Default;
 import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.Local;
@@ -14,6 +13,7 @@ import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.reports.Severity;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.fixtures.Relays;
 

@@ -2,13 +2,13 @@ package dev.ironwright.workbench.trace;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.ironwright.diagrams.SequenceDiagram;
+import dev.ironwright.diagrams.SequenceDiagram.Arrow;
+import dev.ironwright.diagrams.SequenceDiagram.PacketOutcome;
+import dev.ironwright.diagrams.SequenceDiagramBuilder;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.Arrow;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.PacketOutcome;
-import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.workbench.fixtures.Relay;
 import dev.ironwright.workbench.fixtures.Relays;

@@ -3,8 +3,8 @@ package dev.ironwright.workbench.window;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.operations.status.ClaimVerdict;
+import dev.ironwright.reports.ClaimKind;
 import dev.ironwright.workbench.claims.ClaimRow;
 import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.fixtures.Payments;

@@ -10,10 +10,10 @@ import com.google.common.io.Resources;
 
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.StateClaims;
-import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.reports.document.TitledTrace;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.theme.Theme;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.prover.ProofRequest;
-import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.operations.generate.CodeGeneration;
 import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.reports.Severity;
 import dev.ironwright.workbench.claims.ProofMethod;
 import dev.ironwright.workbench.claims.RepeatableProof;
 import dev.ironwright.workbench.fixtures.ManualExecutors;

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
-import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.operations.induct.LemmaInserter;
 import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
+import dev.ironwright.reports.Severity;
 import dev.ironwright.workbench.claims.ClaimsBanner;
 import dev.ironwright.workbench.claims.ProofMethod;
 import dev.ironwright.workbench.claims.ProofResult;

@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.window;
 
-import dev.ironwright.invariants.report.diagram.FileFormats;
+import dev.ironwright.diagrams.FileFormats;
 import dev.ironwright.workbench.services.FileChoosers;
 
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.ironwright.workbench.window;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.diagrams.SequenceDiagram;
 import dev.ironwright.workbench.trace.ControlledTraceViewModel;
 import dev.ironwright.workbench.trace.ControlledTraceViewModel.TraceContent;
 import dev.ironwright.workbench.trace.detail.StateView;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.report.diagram.SequenceLayout;
+import dev.ironwright.diagrams.SequenceLayout;
 import dev.ironwright.workbench.theme.Fonts;
 import dev.ironwright.workbench.theme.Theme;
 import dev.ironwright.workbench.trace.sequence.CondensedSequence;

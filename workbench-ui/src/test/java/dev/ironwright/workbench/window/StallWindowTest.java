@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.operations.status.ClaimVerdict;
+import dev.ironwright.reports.TraceTree;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.theme.Theme;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;

@@ -5,10 +5,10 @@ import com.google.common.primitives.Primitives;
 import com.google.common.reflect.TypeToken;
 
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.invariants.report.ValueText;
-import dev.ironwright.invariants.report.ValueTree;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.model.Records;
+import dev.ironwright.reports.ValueText;
+import dev.ironwright.reports.ValueTree;
 
 import org.jspecify.annotations.Nullable;
 

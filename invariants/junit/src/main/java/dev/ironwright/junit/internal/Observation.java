@@ -3,15 +3,15 @@ package dev.ironwright.junit.internal;
 import com.google.common.base.Splitter;
 
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.invariants.report.StateDifference;
-import dev.ironwright.invariants.report.ValueText;
-import dev.ironwright.invariants.report.ValueTree;
-import dev.ironwright.invariants.report.ValueTrees;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Records;
+import dev.ironwright.reports.StateDifference;
+import dev.ironwright.reports.ValueText;
+import dev.ironwright.reports.ValueTree;
+import dev.ironwright.reports.ValueTrees;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package dev.ironwright.junit.internal;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.itf.ItfReplay;
-import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.TraceTree;
+import dev.ironwright.reports.itf.ItfReplay;
 
 import org.opentest4j.AssertionFailedError;
 

@@ -3,8 +3,8 @@ package dev.ironwright.junit.internal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.invariants.report.ValueTrees;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.reports.ValueTrees;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,6 @@
 package dev.ironwright.operations.check;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.reports.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
@@ -9,15 +9,15 @@ import dev.ironwright.invariants.liveness.LivenessClaimResult;
 import dev.ironwright.invariants.liveness.LivenessVerdict;
 import dev.ironwright.invariants.liveness.ProofChainProgress;
 import dev.ironwright.invariants.liveness.ProofLinkReport;
-import dev.ironwright.invariants.report.AssumptionText;
-import dev.ironwright.invariants.report.ModelDescriptions;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.VerdictSentence;
-import dev.ironwright.invariants.report.document.DocumentBlock;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
-import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.AssumptionText;
+import dev.ironwright.reports.ModelDescriptions;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.VerdictSentence;
+import dev.ironwright.reports.document.DocumentBlock;
+import dev.ironwright.reports.document.DocumentBuilder;
+import dev.ironwright.reports.document.TitledTrace;
 
 /// Reports the result of one liveness claim, with the links of its proof chain if it has one.
 public record LivenessDetails(

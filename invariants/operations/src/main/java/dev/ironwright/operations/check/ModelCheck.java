@@ -17,8 +17,8 @@ import dev.ironwright.invariants.liveness.LivenessChecker;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.liveness.PartialGraphSearch;
 import dev.ironwright.invariants.liveness.Stall;
-import dev.ironwright.invariants.report.overview.TraceReordering;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.overview.TraceReordering;
 
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package dev.ironwright.operations.check;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.reports.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.PartialOrderUse;
@@ -8,8 +8,8 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Storage;
 import dev.ironwright.explorer.SymmetryUse;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.document.DocumentBuilder;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,11 +6,6 @@ import com.google.common.collect.Iterables;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.report.explain.ChangedLines;
-import dev.ironwright.invariants.report.explain.Explanation;
-import dev.ironwright.invariants.report.explain.ProbedCode;
-import dev.ironwright.invariants.report.explain.StepInputs;
-import dev.ironwright.invariants.report.explain.TimedRequests;
 import dev.ironwright.protocols.generator.ActionMethod;
 import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.GenerationException;
@@ -29,6 +24,11 @@ import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.model.Cell;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.reports.explain.ChangedLines;
+import dev.ironwright.reports.explain.Explanation;
+import dev.ironwright.reports.explain.ProbedCode;
+import dev.ironwright.reports.explain.StepInputs;
+import dev.ironwright.reports.explain.TimedRequests;
 
 import org.jspecify.annotations.Nullable;
 

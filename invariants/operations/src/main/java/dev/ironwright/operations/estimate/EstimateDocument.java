@@ -1,20 +1,20 @@
 package dev.ironwright.operations.estimate;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.reports.TextFormat.formatCount;
 
 import static java.util.stream.Collectors.joining;
 
 import dev.ironwright.explorer.Forecast;
 import dev.ironwright.invariants.Estimate;
 import dev.ironwright.invariants.Growth;
-import dev.ironwright.invariants.advice.AdviceText;
-import dev.ironwright.invariants.advice.StateSpaceSizeReport;
-import dev.ironwright.invariants.report.Sentence;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.document.DocumentBlock;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
-import dev.ironwright.invariants.report.document.ReportDocument;
+import dev.ironwright.reports.Sentence;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.advice.AdviceText;
+import dev.ironwright.reports.advice.StateSpaceSizeReport;
+import dev.ironwright.reports.document.DocumentBlock;
+import dev.ironwright.reports.document.DocumentBuilder;
+import dev.ironwright.reports.document.ReportDocument;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -8,9 +8,9 @@ import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.invariants.Estimate;
-import dev.ironwright.invariants.advice.StateSpaceSizeReport;
 import dev.ironwright.invariants.estimate.SymbolicTrial;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.advice.StateSpaceSizeReport;
 
 import java.time.Duration;
 import java.util.Optional;

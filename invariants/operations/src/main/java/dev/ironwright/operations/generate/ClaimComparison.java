@@ -1,7 +1,5 @@
 package dev.ironwright.operations.generate;
 
-import dev.ironwright.invariants.report.AssumptionText;
-import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.Now;
 import dev.ironwright.protocols.Reachable;
@@ -17,6 +15,8 @@ import dev.ironwright.protocols.model.Component;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Parameter;
 import dev.ironwright.protocols.model.Records;
+import dev.ironwright.reports.AssumptionText;
+import dev.ironwright.reports.ModelDescriptions;
 
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -2,10 +2,6 @@ package dev.ironwright.operations.generate;
 
 import dev.ironwright.explorer.Doubt;
 import dev.ironwright.invariants.liveness.LivenessReport;
-import dev.ironwright.invariants.report.CheckWarnings;
-import dev.ironwright.invariants.report.Sentence;
-import dev.ironwright.invariants.report.document.CheckDoubts;
-import dev.ironwright.invariants.report.document.SourceWarnings;
 import dev.ironwright.operations.prove.ProofDocument;
 import dev.ironwright.operations.prove.ProofDoubts;
 import dev.ironwright.operations.status.ClaimEvidence;
@@ -15,6 +11,10 @@ import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.reports.CheckWarnings;
+import dev.ironwright.reports.Sentence;
+import dev.ironwright.reports.document.CheckDoubts;
+import dev.ironwright.reports.document.SourceWarnings;
 
 import java.util.LinkedHashSet;
 import java.util.List;

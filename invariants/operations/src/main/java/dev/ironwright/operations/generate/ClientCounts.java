@@ -2,7 +2,6 @@ package dev.ironwright.operations.generate;
 
 import com.google.common.collect.Maps;
 
-import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Setup;
@@ -12,6 +11,7 @@ import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Domains;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.ModelDescriptions;
 
 import java.util.HashSet;
 import java.util.List;

@@ -1,10 +1,6 @@
 package dev.ironwright.operations.generate;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.prover.solver.BitVectorSolver;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.HandWritten;
@@ -16,6 +12,10 @@ import dev.ironwright.protocols.generator.internal.equivalence.CodeProof.Obligat
 import dev.ironwright.protocols.generator.internal.equivalence.CodeProver.Names;
 import dev.ironwright.protocols.generator.internal.equivalence.Solver;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.prover.solver.BitVectorSolver;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.document.DocumentBuilder;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package dev.ironwright.operations.generate;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.reports.TextFormat.formatCount;
 
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.internal.coverage.BranchCoverage;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.document.DocumentBuilder;
 
 import java.util.ArrayList;
 import java.util.List;

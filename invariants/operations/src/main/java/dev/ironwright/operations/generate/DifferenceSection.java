@@ -2,11 +2,11 @@ package dev.ironwright.operations.generate;
 
 import com.google.common.base.Strings;
 
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.generator.HandWritten;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.document.DocumentBuilder;
 
 import java.util.List;
 

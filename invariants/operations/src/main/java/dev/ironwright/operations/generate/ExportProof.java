@@ -2,15 +2,15 @@ package dev.ironwright.operations.generate;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.prover.ProofOutcome;
-import dev.ironwright.invariants.prover.ProofRequest;
-import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.operations.prove.LemmaPolicy;
 import dev.ironwright.operations.prove.ProofAttempt;
 import dev.ironwright.operations.prove.ProofDocument;
 import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.prover.ProofOutcome;
+import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.reports.Sentence;
 
 import java.util.function.Consumer;
 

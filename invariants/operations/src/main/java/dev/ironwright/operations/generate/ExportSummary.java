@@ -1,9 +1,5 @@
 package dev.ironwright.operations.generate;
 
-import dev.ironwright.invariants.report.ClaimKind;
-import dev.ironwright.invariants.report.Sentence;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.protocols.Values;
@@ -11,6 +7,10 @@ import dev.ironwright.protocols.generator.Generator;
 import dev.ironwright.protocols.generator.parts.ExportNames;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.reports.ClaimKind;
+import dev.ironwright.reports.Sentence;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.TextFormat;
 
 import java.util.ArrayList;
 import java.util.List;

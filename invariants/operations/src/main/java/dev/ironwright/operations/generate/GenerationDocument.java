@@ -1,21 +1,12 @@
 package dev.ironwright.operations.generate;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.reports.TextFormat.formatCount;
 
 import com.google.common.collect.Multimaps;
 
 import dev.ironwright.explorer.Doubt;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.prover.ContractUse;
-import dev.ironwright.invariants.report.Sentence;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.VerdictSentence;
-import dev.ironwright.invariants.report.document.DocumentBlock;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
-import dev.ironwright.invariants.report.document.ReportDocument;
-import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.operations.check.SearchStatistics;
 import dev.ironwright.operations.generate.GenerationResult.Status;
 import dev.ironwright.operations.generate.GenerationResult.WrittenProject;
@@ -32,6 +23,15 @@ import dev.ironwright.protocols.generator.cells.Comparison;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.prover.ContractUse;
+import dev.ironwright.reports.Sentence;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.VerdictSentence;
+import dev.ironwright.reports.document.DocumentBlock;
+import dev.ironwright.reports.document.DocumentBuilder;
+import dev.ironwright.reports.document.ReportDocument;
+import dev.ironwright.reports.document.TitledTrace;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,8 +2,6 @@ package dev.ironwright.operations.generate;
 
 import com.google.common.net.PercentEscaper;
 
-import dev.ironwright.invariants.report.ExportableSources;
-import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.operations.induct.LemmaInserter;
 import dev.ironwright.operations.prove.ProofAttempt;
 import dev.ironwright.operations.prove.ProofDocument;
@@ -16,6 +14,8 @@ import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.loader.internal.source.SourceReader;
+import dev.ironwright.reports.ExportableSources;
+import dev.ironwright.reports.TextFormat;
 
 import java.util.ArrayList;
 import java.util.Comparator;

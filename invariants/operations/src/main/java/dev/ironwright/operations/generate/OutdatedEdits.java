@@ -1,6 +1,6 @@
 package dev.ironwright.operations.generate;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.reports.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Doubt;
 import dev.ironwright.protocols.Values;

@@ -3,11 +3,11 @@ package dev.ironwright.operations.generate;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.steps.Watchdog;
-import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.internal.coverage.BranchCoverage;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.TextFormat;
 
 import java.util.ArrayList;
 import java.util.List;

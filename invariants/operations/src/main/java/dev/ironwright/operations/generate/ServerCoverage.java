@@ -1,6 +1,5 @@
 package dev.ironwright.operations.generate;
 
-import dev.ironwright.invariants.report.SearchBounds;
 import dev.ironwright.operations.generate.ServerDifference.Effect;
 import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.Capacity;
@@ -16,6 +15,7 @@ import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.reports.SearchBounds;
 
 import java.util.List;
 import java.util.Map;

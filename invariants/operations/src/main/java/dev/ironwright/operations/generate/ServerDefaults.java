@@ -2,13 +2,13 @@ package dev.ironwright.operations.generate;
 
 import com.google.common.collect.Maps;
 
-import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Variant;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.reports.ModelDescriptions;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,5 @@
 package dev.ironwright.operations.generate;
 
-import dev.ironwright.invariants.prover.system.AssumedSkew;
 import dev.ironwright.protocols.Now;
 import dev.ironwright.protocols.generator.internal.ServerClocks;
 import dev.ironwright.protocols.model.ActionType;
@@ -8,6 +7,7 @@ import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Component;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Records;
+import dev.ironwright.prover.system.AssumedSkew;
 
 import java.util.Optional;
 import java.util.regex.MatchResult;

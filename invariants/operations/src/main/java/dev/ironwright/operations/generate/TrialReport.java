@@ -1,14 +1,14 @@
 package dev.ironwright.operations.generate;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.reports.TextFormat.formatCount;
 
-import dev.ironwright.invariants.report.Sentence;
-import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.generator.GeneratedFile;
 import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.internal.Shell;
+import dev.ironwright.reports.Sentence;
+import dev.ironwright.reports.Severity;
 
 import java.util.ArrayList;
 import java.util.List;

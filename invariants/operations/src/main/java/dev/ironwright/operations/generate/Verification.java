@@ -2,17 +2,17 @@ package dev.ironwright.operations.generate;
 
 import dev.ironwright.explorer.Doubt;
 import dev.ironwright.invariants.liveness.LivenessReport;
-import dev.ironwright.invariants.prover.ContractUse;
-import dev.ironwright.invariants.prover.ProofReport;
-import dev.ironwright.invariants.report.ClaimKind;
-import dev.ironwright.invariants.report.Sentence;
-import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.operations.status.ClaimStatus;
 import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.prover.ContractUse;
+import dev.ironwright.prover.ProofReport;
+import dev.ironwright.reports.ClaimKind;
+import dev.ironwright.reports.Sentence;
+import dev.ironwright.reports.TextFormat;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,7 +2,6 @@ package dev.ironwright.operations.generate;
 
 import com.google.common.collect.Multimaps;
 
-import dev.ironwright.invariants.prover.ContractUse;
 import dev.ironwright.operations.prove.ContractsSection;
 import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.Values;
@@ -12,6 +11,7 @@ import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.internal.export.ReadmeSections;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.prover.ContractUse;
 
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package dev.ironwright.operations.induct;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.reports.TextFormat.formatCount;
 
 import com.google.common.collect.Multimaps;
 
@@ -11,15 +11,15 @@ import dev.ironwright.invariants.induction.counterexample.Counterexample;
 import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
 import dev.ironwright.invariants.induction.domain.FieldDomain;
 import dev.ironwright.invariants.internal.advice.Advice;
-import dev.ironwright.invariants.report.CallFormatter;
-import dev.ironwright.invariants.report.ModelDescriptions;
-import dev.ironwright.invariants.report.Sentence;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.document.DocumentBlock;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
-import dev.ironwright.invariants.report.document.ReportDocument;
-import dev.ironwright.invariants.report.document.TitledTrace;
+import dev.ironwright.reports.CallFormatter;
+import dev.ironwright.reports.ModelDescriptions;
+import dev.ironwright.reports.Sentence;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.document.DocumentBlock;
+import dev.ironwright.reports.document.DocumentBuilder;
+import dev.ironwright.reports.document.ReportDocument;
+import dev.ironwright.reports.document.TitledTrace;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package dev.ironwright.operations.induct;
 import dev.ironwright.explorer.Doubt;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
-import dev.ironwright.invariants.report.document.SourceWarnings;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.reports.document.SourceWarnings;
 
 import java.util.ArrayList;
 import java.util.List;

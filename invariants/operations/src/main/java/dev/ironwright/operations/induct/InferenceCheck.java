@@ -13,12 +13,12 @@ import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.induction.inference.InferenceRequest;
 import dev.ironwright.invariants.internal.advice.Advice;
-import dev.ironwright.invariants.prover.Prover;
-import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.prover.Prover;
+import dev.ironwright.reports.ModelDescriptions;
 
 import java.time.Duration;
 import java.util.ArrayList;

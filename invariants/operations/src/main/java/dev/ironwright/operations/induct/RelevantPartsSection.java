@@ -1,13 +1,13 @@
 package dev.ironwright.operations.induct;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.reports.TextFormat.formatCount;
 
 import dev.ironwright.invariants.induction.counterexample.Counterexample;
 import dev.ironwright.invariants.induction.counterexample.RelevantStatePart;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.ValueText;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.protocols.At;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.ValueText;
+import dev.ironwright.reports.document.DocumentBuilder;
 
 import java.util.Set;
 

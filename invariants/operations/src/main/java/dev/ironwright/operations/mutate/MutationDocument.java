@@ -1,20 +1,20 @@
 package dev.ironwright.operations.mutate;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.reports.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.mutation.MutantOutcome;
-import dev.ironwright.invariants.mutation.MutantTrial;
-import dev.ironwright.invariants.mutation.MutationReport;
-import dev.ironwright.invariants.report.ModelDescriptions;
-import dev.ironwright.invariants.report.Sentence;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.VerdictSentence;
-import dev.ironwright.invariants.report.document.DocumentBlock;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
-import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.reports.ModelDescriptions;
+import dev.ironwright.reports.Sentence;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.VerdictSentence;
+import dev.ironwright.reports.document.DocumentBlock;
+import dev.ironwright.reports.document.DocumentBuilder;
+import dev.ironwright.reports.document.ReportDocument;
+import dev.ironwright.reports.mutation.MutantOutcome;
+import dev.ironwright.reports.mutation.MutantTrial;
+import dev.ironwright.reports.mutation.MutationReport;
 
 import java.util.List;
 

@@ -1,18 +1,18 @@
 package dev.ironwright.operations.mutate;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.reports.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.invariants.mutation.MutantRunner;
-import dev.ironwright.invariants.mutation.MutantTrial;
-import dev.ironwright.invariants.mutation.MutationReport;
 import dev.ironwright.operations.check.ModelCheck;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.mutator.Kind;
 import dev.ironwright.protocols.mutator.Mutator;
+import dev.ironwright.reports.mutation.MutantRunner;
+import dev.ironwright.reports.mutation.MutantTrial;
+import dev.ironwright.reports.mutation.MutationReport;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package dev.ironwright.operations.prove;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.reports.TextFormat.formatCount;
 
-import dev.ironwright.invariants.prover.ContractUse;
-import dev.ironwright.invariants.prover.ProofOutcome;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.prover.ContractUse;
+import dev.ironwright.prover.ProofOutcome;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.document.DocumentBuilder;
 
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package dev.ironwright.operations.prove;
 
 import dev.ironwright.invariants.internal.advice.Advice;
-import dev.ironwright.invariants.report.ModelDescriptions;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.ModelDescriptions;
+import dev.ironwright.reports.document.DocumentBuilder;
 
 import java.util.Collection;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.ironwright.operations.prove;
 
 import dev.ironwright.explorer.Doubt;
-import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.invariants.prover.ProofOutcome;
-import dev.ironwright.invariants.prover.ProofRequest;
-import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.prover.ProofOutcome;
+import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.options.OptionException;
 
 import java.util.List;
 import java.util.Optional;

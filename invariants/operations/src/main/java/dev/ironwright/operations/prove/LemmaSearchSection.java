@@ -1,15 +1,15 @@
 package dev.ironwright.operations.prove;
 
 import dev.ironwright.invariants.internal.advice.Advice;
-import dev.ironwright.invariants.prover.LemmaProof.DeadEnd;
-import dev.ironwright.invariants.prover.ProofFindings;
-import dev.ironwright.invariants.prover.ProofOutcome;
-import dev.ironwright.invariants.prover.ProofOutline;
-import dev.ironwright.invariants.prover.Prover;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.operations.induct.LemmaInserter;
 import dev.ironwright.operations.induct.PacketOrder;
+import dev.ironwright.prover.LemmaProof.DeadEnd;
+import dev.ironwright.prover.ProofFindings;
+import dev.ironwright.prover.ProofOutcome;
+import dev.ironwright.prover.ProofOutline;
+import dev.ironwright.prover.Prover;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.document.DocumentBuilder;
 
 import java.util.List;
 import java.util.Optional;

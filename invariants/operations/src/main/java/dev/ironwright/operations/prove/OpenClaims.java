@@ -1,10 +1,10 @@
 package dev.ironwright.operations.prove;
 
-import dev.ironwright.invariants.prover.ProofFindings;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
-import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.prover.ProofFindings;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.document.DocumentBuilder;
+import dev.ironwright.reports.document.ReportDocument;
 
 import java.util.Collection;
 import java.util.List;

@@ -2,17 +2,17 @@ package dev.ironwright.operations.prove;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.internal.advice.Advice;
-import dev.ironwright.invariants.prover.ProofFindings;
-import dev.ironwright.invariants.prover.ProofReport;
-import dev.ironwright.invariants.prover.ProofRequest;
-import dev.ironwright.invariants.prover.Prover;
-import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.operations.induct.InductionCheck;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.prover.ProofFindings;
+import dev.ironwright.prover.ProofReport;
+import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.prover.Prover;
+import dev.ironwright.reports.ClaimKind;
 
 import java.util.Collections;
 import java.util.List;

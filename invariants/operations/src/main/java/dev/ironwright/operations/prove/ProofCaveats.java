@@ -2,13 +2,13 @@ package dev.ironwright.operations.prove;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.prover.ProofReport;
-import dev.ironwright.invariants.report.CheckWarnings;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.document.CheckDoubts;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.prover.ProofReport;
+import dev.ironwright.reports.CheckWarnings;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.document.CheckDoubts;
 
 import java.util.List;
 import java.util.Set;

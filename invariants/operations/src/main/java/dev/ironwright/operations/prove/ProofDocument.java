@@ -1,6 +1,6 @@
 package dev.ironwright.operations.prove;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.reports.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Doubt;
 import dev.ironwright.explorer.Report;
@@ -8,26 +8,26 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
 import dev.ironwright.invariants.internal.advice.Advice;
-import dev.ironwright.invariants.prover.OpenObligation;
-import dev.ironwright.invariants.prover.ProofFindings;
-import dev.ironwright.invariants.prover.ProofOutcome;
-import dev.ironwright.invariants.prover.ProofReport;
-import dev.ironwright.invariants.report.CheckWarnings;
-import dev.ironwright.invariants.report.ModelDescriptions;
-import dev.ironwright.invariants.report.Sentence;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.VerdictSentence;
-import dev.ironwright.invariants.report.document.CounterexampleWriter;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
-import dev.ironwright.invariants.report.document.ReportDocument;
-import dev.ironwright.invariants.report.document.SourceWarnings;
 import dev.ironwright.operations.induct.InductionDocument;
 import dev.ironwright.operations.induct.PacketOrder;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.prover.OpenObligation;
+import dev.ironwright.prover.ProofFindings;
+import dev.ironwright.prover.ProofOutcome;
+import dev.ironwright.prover.ProofReport;
+import dev.ironwright.reports.CheckWarnings;
+import dev.ironwright.reports.ModelDescriptions;
+import dev.ironwright.reports.Sentence;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.VerdictSentence;
+import dev.ironwright.reports.document.CounterexampleWriter;
+import dev.ironwright.reports.document.DocumentBuilder;
+import dev.ironwright.reports.document.ReportDocument;
+import dev.ironwright.reports.document.SourceWarnings;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.ironwright.operations.prove;
 
 import dev.ironwright.explorer.Doubt;
-import dev.ironwright.invariants.prover.ProofOutcome;
-import dev.ironwright.invariants.prover.ProofReport;
-import dev.ironwright.invariants.prover.liveness.Remark;
-import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.prover.ProofOutcome;
+import dev.ironwright.prover.ProofReport;
+import dev.ironwright.prover.liveness.Remark;
+import dev.ironwright.reports.TextFormat;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

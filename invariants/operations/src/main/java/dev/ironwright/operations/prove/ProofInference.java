@@ -1,8 +1,8 @@
 package dev.ironwright.operations.prove;
 
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
-import dev.ironwright.invariants.prover.LemmaProof;
-import dev.ironwright.invariants.prover.ProofFindings;
+import dev.ironwright.prover.LemmaProof;
+import dev.ironwright.prover.ProofFindings;
 
 import java.util.List;
 import java.util.Optional;

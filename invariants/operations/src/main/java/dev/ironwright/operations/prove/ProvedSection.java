@@ -1,19 +1,19 @@
 package dev.ironwright.operations.prove;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.reports.TextFormat.formatCount;
 
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
 
-import dev.ironwright.invariants.prover.ContractUse;
-import dev.ironwright.invariants.prover.ProofReport;
-import dev.ironwright.invariants.prover.liveness.LivenessResult;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.prover.ContractUse;
+import dev.ironwright.prover.ProofReport;
+import dev.ironwright.prover.liveness.LivenessResult;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.document.DocumentBuilder;
 
 import java.util.ArrayList;
 import java.util.List;

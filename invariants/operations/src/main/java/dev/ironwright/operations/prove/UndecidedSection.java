@@ -1,15 +1,15 @@
 package dev.ironwright.operations.prove;
 
 import dev.ironwright.invariants.internal.advice.Advice;
-import dev.ironwright.invariants.prover.ContractUse;
-import dev.ironwright.invariants.prover.LemmaProof.DeadEnd;
-import dev.ironwright.invariants.prover.ProofFindings;
-import dev.ironwright.invariants.prover.ProofOutcome;
-import dev.ironwright.invariants.prover.ProofReport;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.operations.induct.PacketOrder;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.prover.ContractUse;
+import dev.ironwright.prover.LemmaProof.DeadEnd;
+import dev.ironwright.prover.ProofFindings;
+import dev.ironwright.prover.ProofOutcome;
+import dev.ironwright.prover.ProofReport;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.document.DocumentBuilder;
 
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package dev.ironwright.operations.prove;
 
-import dev.ironwright.invariants.prover.ProofOutcome;
-import dev.ironwright.invariants.prover.ProofReport;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Span;
+import dev.ironwright.prover.ProofOutcome;
+import dev.ironwright.prover.ProofReport;
+import dev.ironwright.reports.document.DocumentBuilder;
 
 import java.util.List;
 import java.util.Optional;

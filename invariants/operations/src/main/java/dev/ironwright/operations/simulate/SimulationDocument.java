@@ -1,6 +1,6 @@
 package dev.ironwright.operations.simulate;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.reports.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Edge;
 import dev.ironwright.explorer.Verdict;
@@ -9,19 +9,19 @@ import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.Undecided;
 import dev.ironwright.invariants.liveness.StallReport;
-import dev.ironwright.invariants.report.CheckWarnings;
-import dev.ironwright.invariants.report.ModelDescriptions;
-import dev.ironwright.invariants.report.SearchBounds;
-import dev.ironwright.invariants.report.Sentence;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.VerdictSentence;
-import dev.ironwright.invariants.report.document.CounterexampleWriter;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
-import dev.ironwright.invariants.report.document.ReportDocument;
-import dev.ironwright.invariants.report.document.StallWriter;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.CheckWarnings;
+import dev.ironwright.reports.ModelDescriptions;
+import dev.ironwright.reports.SearchBounds;
+import dev.ironwright.reports.Sentence;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.VerdictSentence;
+import dev.ironwright.reports.document.CounterexampleWriter;
+import dev.ironwright.reports.document.DocumentBuilder;
+import dev.ironwright.reports.document.ReportDocument;
+import dev.ironwright.reports.document.StallWriter;
 
 import java.util.ArrayList;
 import java.util.List;

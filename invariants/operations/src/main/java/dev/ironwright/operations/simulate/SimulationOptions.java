@@ -4,9 +4,9 @@ import com.google.common.collect.ImmutableList;
 
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.WalkPlan;
-import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.invariants.options.OptionValueParser;
-import dev.ironwright.invariants.options.SearchOptions;
+import dev.ironwright.reports.options.OptionException;
+import dev.ironwright.reports.options.OptionValueParser;
+import dev.ironwright.reports.options.SearchOptions;
 
 import java.time.Duration;
 import java.util.List;

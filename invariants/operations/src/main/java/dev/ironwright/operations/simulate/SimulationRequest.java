@@ -1,6 +1,6 @@
 package dev.ironwright.operations.simulate;
 
-import static dev.ironwright.invariants.report.TextFormat.formatCount;
+import static dev.ironwright.reports.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Trace;
@@ -13,8 +13,8 @@ import dev.ironwright.invariants.internal.random.RandomSearches;
 import dev.ironwright.invariants.liveness.Stall;
 import dev.ironwright.invariants.liveness.StallReport;
 import dev.ironwright.invariants.liveness.StallSearch;
-import dev.ironwright.invariants.report.overview.TraceReordering;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.overview.TraceReordering;
 
 import java.util.Objects;
 import java.util.Optional;

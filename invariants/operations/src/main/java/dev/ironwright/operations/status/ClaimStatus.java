@@ -1,12 +1,12 @@
 package dev.ironwright.operations.status;
 
 import dev.ironwright.invariants.liveness.LivenessReport;
-import dev.ironwright.invariants.report.AssumptionText;
-import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.operations.prove.ContractsSection;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.AssumptionText;
+import dev.ironwright.reports.ModelDescriptions;
 
 import java.util.List;
 

@@ -6,14 +6,14 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.liveness.LivenessClaimResult;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.liveness.LivenessVerdict;
-import dev.ironwright.invariants.report.ClaimKind;
-import dev.ironwright.invariants.report.Prohibitions;
-import dev.ironwright.invariants.report.SearchBounds;
-import dev.ironwright.invariants.report.VerdictSentence;
-import dev.ironwright.invariants.report.document.CheckDoubts;
-import dev.ironwright.invariants.report.document.StallWriter;
 import dev.ironwright.operations.check.LivenessDetails;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.reports.ClaimKind;
+import dev.ironwright.reports.Prohibitions;
+import dev.ironwright.reports.SearchBounds;
+import dev.ironwright.reports.VerdictSentence;
+import dev.ironwright.reports.document.CheckDoubts;
+import dev.ironwright.reports.document.StallWriter;
 
 import java.util.Optional;
 

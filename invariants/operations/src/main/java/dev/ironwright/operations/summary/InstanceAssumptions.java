@@ -1,13 +1,13 @@
 package dev.ironwright.operations.summary;
 
-import dev.ironwright.invariants.report.ModelDescriptions;
-import dev.ironwright.invariants.report.SearchBounds;
 import dev.ironwright.protocols.Capacity;
 import dev.ironwright.protocols.Fairness;
 import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.ModelDescriptions;
+import dev.ironwright.reports.SearchBounds;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,13 +2,13 @@ package dev.ironwright.operations.summary;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.report.ExportableSources;
-import dev.ironwright.invariants.report.document.ModelSummary.GeneratedCode;
-import dev.ironwright.invariants.report.explain.ChangedLines;
-import dev.ironwright.invariants.report.explain.Explanation;
 import dev.ironwright.operations.code.GeneratedImplementation;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.ExportableSources;
+import dev.ironwright.reports.document.ModelSummary.GeneratedCode;
+import dev.ironwright.reports.explain.ChangedLines;
+import dev.ironwright.reports.explain.Explanation;
 
 import java.util.HashMap;
 import java.util.Map;

@@ -14,7 +14,6 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.liveness.LivenessReport;
-import dev.ironwright.invariants.options.SearchOptions;
 import dev.ironwright.protocols.Default;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Outcome;
@@ -25,6 +24,7 @@ import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.reports.options.SearchOptions;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.operations.check.ModelCheck;
 import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.generator.Generator;
@@ -14,6 +13,7 @@ import dev.ironwright.protocols.generator.parts.ExportNames;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.reports.text.DocumentTextRenderer;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

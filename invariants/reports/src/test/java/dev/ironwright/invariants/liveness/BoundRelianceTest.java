@@ -10,7 +10,6 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.Clock;
@@ -26,6 +25,7 @@ import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.StepConstraint;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.reports.VerdictSentence;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

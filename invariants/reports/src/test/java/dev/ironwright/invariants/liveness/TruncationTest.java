@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.protocols.AlwaysEventually;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Change;
@@ -26,6 +25,7 @@ import dev.ironwright.protocols.SharedAction;
 import dev.ironwright.protocols.StepConstraint;
 import dev.ironwright.protocols.When;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.reports.VerdictSentence;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,6 @@
 package dev.ironwright.launcher.cli.analysis;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.advice.ReductionAdvice;
-import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
@@ -20,6 +18,8 @@ import dev.ironwright.launcher.text.ProgressText;
 import dev.ironwright.operations.estimate.EstimateDocument;
 import dev.ironwright.operations.estimate.StateSpaceEstimation;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.reports.advice.ReductionAdvice;
+import dev.ironwright.reports.options.CommandLineBuilder;
 
 import picocli.CommandLine.Model.CommandSpec;
 

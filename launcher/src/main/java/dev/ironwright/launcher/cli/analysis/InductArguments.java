@@ -3,9 +3,6 @@ package dev.ironwright.launcher.cli.analysis;
 import dev.ironwright.explorer.Doubt;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
-import dev.ironwright.invariants.options.CommandLineBuilder;
-import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.cli.common.AcceptedDoubts;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
 import dev.ironwright.launcher.cli.common.CommandFailure;
@@ -20,6 +17,9 @@ import dev.ironwright.operations.induct.InductionCheck;
 import dev.ironwright.operations.induct.InferenceCheck;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.reports.options.CommandLineBuilder;
+import dev.ironwright.reports.options.OptionException;
+import dev.ironwright.reports.text.LineWrapper;
 
 import picocli.CommandLine.Model.OptionSpec;
 

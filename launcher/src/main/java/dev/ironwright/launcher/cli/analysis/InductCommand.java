@@ -2,7 +2,6 @@ package dev.ironwright.launcher.cli.analysis;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.induction.InductionReport;
-import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.launcher.cli.common.AcceptedDoubts;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
@@ -19,6 +18,7 @@ import dev.ironwright.launcher.json.InductionJson;
 import dev.ironwright.launcher.json.Json;
 import dev.ironwright.operations.induct.InductionDocument;
 import dev.ironwright.operations.induct.InductionDoubts;
+import dev.ironwright.reports.text.DocumentTextRenderer;
 
 import picocli.CommandLine.Model.CommandSpec;
 

@@ -1,7 +1,6 @@
 package dev.ironwright.launcher.cli.analysis;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.launcher.cli.common.AcceptedDoubts;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
@@ -15,6 +14,7 @@ import dev.ironwright.launcher.json.InferenceJson;
 import dev.ironwright.launcher.json.Json;
 import dev.ironwright.operations.induct.InductionDocument;
 import dev.ironwright.operations.induct.InferenceDocument;
+import dev.ironwright.reports.text.DocumentTextRenderer;
 
 import picocli.CommandLine.Model.CommandSpec;
 

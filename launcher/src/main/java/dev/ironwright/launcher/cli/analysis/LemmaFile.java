@@ -3,7 +3,6 @@ package dev.ironwright.launcher.cli.analysis;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ironwright.invariants.internal.advice.Advice;
-import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.operations.files.SafeFileWriter;
@@ -22,6 +21,7 @@ import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.loader.TextFile;
+import dev.ironwright.reports.TextFormat;
 
 import java.io.File;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package dev.ironwright.launcher.cli.analysis;
 
-import dev.ironwright.invariants.mutation.MutantTrial;
-import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.protocols.internal.Spaces;
 import dev.ironwright.protocols.loader.TextFile;
+import dev.ironwright.reports.mutation.MutantTrial;
+import dev.ironwright.reports.options.OptionException;
 
 import picocli.CommandLine.Model.OptionSpec;
 

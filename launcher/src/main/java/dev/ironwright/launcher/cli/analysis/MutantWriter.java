@@ -2,15 +2,15 @@ package dev.ironwright.launcher.cli.analysis;
 
 import com.google.common.hash.Hashing;
 
-import dev.ironwright.invariants.mutation.MutantOutcome;
-import dev.ironwright.invariants.mutation.MutantTrial;
-import dev.ironwright.invariants.report.ClaimKind;
+import dev.ironwright.grader.Csv;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
-import dev.ironwright.launcher.grading.Csv;
 import dev.ironwright.protocols.loader.ModelJar;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.mutator.Mutant;
+import dev.ironwright.reports.ClaimKind;
+import dev.ironwright.reports.mutation.MutantOutcome;
+import dev.ironwright.reports.mutation.MutantTrial;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,12 +1,12 @@
 package dev.ironwright.launcher.cli.analysis;
 
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.options.CommandLineBuilder;
-import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.operations.mutate.MutationTesting;
 import dev.ironwright.protocols.mutator.Kind;
+import dev.ironwright.reports.options.CommandLineBuilder;
+import dev.ironwright.reports.options.OptionException;
 
 import java.util.Set;
 import java.util.stream.Collectors;

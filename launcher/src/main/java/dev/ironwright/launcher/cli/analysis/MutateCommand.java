@@ -1,9 +1,6 @@
 package dev.ironwright.launcher.cli.analysis;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.mutation.MutantTrial;
-import dev.ironwright.invariants.mutation.MutationReport;
-import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.launcher.cli.common.AcceptedDoubts;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
@@ -20,6 +17,9 @@ import dev.ironwright.launcher.text.ProgressText;
 import dev.ironwright.operations.mutate.MutationDocument;
 import dev.ironwright.operations.mutate.MutationTesting;
 import dev.ironwright.protocols.mutator.Kind;
+import dev.ironwright.reports.mutation.MutantTrial;
+import dev.ironwright.reports.mutation.MutationReport;
+import dev.ironwright.reports.text.DocumentTextRenderer;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;

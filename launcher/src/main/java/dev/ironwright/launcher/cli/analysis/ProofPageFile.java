@@ -1,10 +1,7 @@
 package dev.ironwright.launcher.cli.analysis;
 
-import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.invariants.prover.ProofRequest;
-import dev.ironwright.invariants.report.diagram.FileFormat;
-import dev.ironwright.invariants.report.diagram.FileFormats;
-import dev.ironwright.invariants.report.document.ModelSummary;
+import dev.ironwright.diagrams.FileFormat;
+import dev.ironwright.diagrams.FileFormats;
 import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
@@ -12,6 +9,9 @@ import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.operations.prove.ProofDocument;
 import dev.ironwright.operations.summary.SummaryBuilder;
+import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.reports.document.ModelSummary;
+import dev.ironwright.reports.options.OptionException;
 
 import picocli.CommandLine.Model.OptionSpec;
 

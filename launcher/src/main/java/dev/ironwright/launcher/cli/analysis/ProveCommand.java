@@ -4,12 +4,6 @@ import com.google.common.base.Stopwatch;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.internal.advice.Advice;
-import dev.ironwright.invariants.options.CommandLineBuilder;
-import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.invariants.prover.ProofOutcome;
-import dev.ironwright.invariants.prover.ProofRequest;
-import dev.ironwright.invariants.report.text.DocumentTextRenderer;
-import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.cli.check.ModelWatcher;
 import dev.ironwright.launcher.cli.common.AcceptedDoubts;
 import dev.ironwright.launcher.cli.common.Command;
@@ -33,6 +27,12 @@ import dev.ironwright.operations.prove.ProofDocument;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.prover.ProofOutcome;
+import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.reports.options.CommandLineBuilder;
+import dev.ironwright.reports.options.OptionException;
+import dev.ironwright.reports.text.DocumentTextRenderer;
+import dev.ironwright.reports.text.LineWrapper;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;

@@ -1,9 +1,9 @@
 package dev.ironwright.launcher.cli.analysis;
 
-import dev.ironwright.invariants.mutation.MutantTrial;
-import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.launcher.json.MutationJson;
 import dev.ironwright.protocols.internal.Shell;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.mutation.MutantTrial;
 
 import java.nio.file.Path;
 import java.util.List;

@@ -4,11 +4,6 @@ import com.google.common.collect.Comparators;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.options.CommandLineBuilder;
-import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.invariants.report.ExpectedVerdict;
-import dev.ironwright.invariants.report.document.SourceWarnings;
-import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.launcher.cli.check.FailureReport;
 import dev.ironwright.launcher.cli.check.SimulationCiReport;
 import dev.ironwright.launcher.cli.common.Command;
@@ -34,6 +29,11 @@ import dev.ironwright.operations.simulate.SimulationDocument;
 import dev.ironwright.operations.simulate.SimulationOptions;
 import dev.ironwright.operations.simulate.SimulationRequest;
 import dev.ironwright.operations.simulate.SimulationResult;
+import dev.ironwright.reports.ExpectedVerdict;
+import dev.ironwright.reports.document.SourceWarnings;
+import dev.ironwright.reports.options.CommandLineBuilder;
+import dev.ironwright.reports.options.OptionException;
+import dev.ironwright.reports.text.DocumentTextRenderer;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;

@@ -2,15 +2,13 @@ package dev.ironwright.launcher.cli.analysis;
 
 import com.google.common.base.Splitter;
 
+import dev.ironwright.diagrams.FileFormats;
+import dev.ironwright.diagrams.machine.StateMachine;
+import dev.ironwright.diagrams.machine.StateMachineExtractor;
+import dev.ironwright.diagrams.machine.TracePath;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.invariants.report.diagram.FileFormats;
-import dev.ironwright.invariants.report.machine.StateMachine;
-import dev.ironwright.invariants.report.machine.StateMachineExtractor;
-import dev.ironwright.invariants.report.machine.TracePath;
-import dev.ironwright.invariants.report.text.ModelErrorText;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
@@ -25,6 +23,8 @@ import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.json.StateDiagramJson;
 import dev.ironwright.launcher.text.StateMachineText;
 import dev.ironwright.operations.check.ModelCheck;
+import dev.ironwright.reports.options.OptionException;
+import dev.ironwright.reports.text.ModelErrorText;
 
 import picocli.CommandLine.Model.CommandSpec;
 

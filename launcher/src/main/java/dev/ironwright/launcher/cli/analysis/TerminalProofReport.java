@@ -1,12 +1,5 @@
 package dev.ironwright.launcher.cli.analysis;
 
-import dev.ironwright.invariants.prover.ProofOutcome;
-import dev.ironwright.invariants.report.Sentence;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
-import dev.ironwright.invariants.report.document.ReportDocument;
-import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.operations.prove.ContractsSection;
 import dev.ironwright.operations.prove.LemmaSearchSection;
 import dev.ironwright.operations.prove.LivenessSection;
@@ -14,6 +7,13 @@ import dev.ironwright.operations.prove.ProofCaveats;
 import dev.ironwright.operations.prove.ProofDocument;
 import dev.ironwright.operations.prove.ProvedSection;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.prover.ProofOutcome;
+import dev.ironwright.reports.Sentence;
+import dev.ironwright.reports.Severity;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.document.DocumentBuilder;
+import dev.ironwright.reports.document.ReportDocument;
+import dev.ironwright.reports.text.DocumentTextRenderer;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,6 @@ package dev.ironwright.launcher.cli.check;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.invariants.liveness.LivenessReport;
-import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.launcher.cli.common.AcceptedDoubts;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
@@ -13,6 +12,7 @@ import dev.ironwright.launcher.json.DoubtJson;
 import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.json.ObstacleJson;
 import dev.ironwright.operations.check.CheckDocument;
+import dev.ironwright.reports.text.DocumentTextRenderer;
 
 import java.util.Optional;
 

@@ -4,8 +4,6 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Doubt;
 import dev.ironwright.invariants.liveness.LivenessReport;
-import dev.ironwright.invariants.report.Sentence;
-import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.launcher.cli.common.AcceptedDoubts;
 import dev.ironwright.launcher.cli.common.ExplainedReport;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
@@ -15,6 +13,8 @@ import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.text.CoverageText;
 import dev.ironwright.launcher.text.HeaderText;
 import dev.ironwright.operations.check.CheckDocument;
+import dev.ironwright.reports.Sentence;
+import dev.ironwright.reports.document.ReportDocument;
 
 import java.util.ArrayList;
 import java.util.Collections;

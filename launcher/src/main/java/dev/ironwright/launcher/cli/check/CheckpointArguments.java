@@ -4,7 +4,6 @@ import dev.ironwright.explorer.Checkpoints;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
 import dev.ironwright.explorer.checkpoint.SearchIdentity;
-import dev.ironwright.invariants.options.SavedCheckArguments;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
@@ -15,6 +14,7 @@ import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.reports.options.SavedCheckArguments;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,6 @@
 package dev.ironwright.launcher.cli.check;
 
 import dev.ironwright.explorer.cluster.ClusterProvider;
-import dev.ironwright.invariants.options.ProgramName;
-import dev.ironwright.invariants.options.SearchOptions;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
@@ -10,6 +8,8 @@ import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.protocols.internal.Installation;
 import dev.ironwright.protocols.internal.JavaCommand;
+import dev.ironwright.reports.options.ProgramName;
+import dev.ironwright.reports.options.SearchOptions;
 
 import java.io.File;
 import java.io.IOException;

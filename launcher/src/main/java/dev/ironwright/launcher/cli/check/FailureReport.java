@@ -1,8 +1,5 @@
 package dev.ironwright.launcher.cli.check;
 
-import dev.ironwright.invariants.report.ExpectedVerdict;
-import dev.ironwright.invariants.report.text.LineWrapper;
-import dev.ironwright.invariants.report.text.ModelErrorText;
 import dev.ironwright.launcher.ci.CheckSubject;
 import dev.ironwright.launcher.ci.CiFinding;
 import dev.ironwright.launcher.cli.common.CommandFailure;
@@ -15,6 +12,9 @@ import dev.ironwright.launcher.json.Json;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
+import dev.ironwright.reports.ExpectedVerdict;
+import dev.ironwright.reports.text.LineWrapper;
+import dev.ironwright.reports.text.ModelErrorText;
 
 import java.util.List;
 import java.util.Optional;

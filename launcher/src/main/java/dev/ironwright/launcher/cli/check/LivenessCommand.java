@@ -1,7 +1,5 @@
 package dev.ironwright.launcher.cli.check;
 
-import dev.ironwright.invariants.report.ExpectedVerdict;
-import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.launcher.cli.common.AcceptedDoubts;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.CommandFailure;
@@ -13,6 +11,8 @@ import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TimeLimit;
 import dev.ironwright.launcher.console.Console;
+import dev.ironwright.reports.ExpectedVerdict;
+import dev.ironwright.reports.ModelDescriptions;
 
 import picocli.CommandLine.Model.CommandSpec;
 

@@ -1,7 +1,6 @@
 package dev.ironwright.launcher.cli.check;
 
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.report.ExpectedVerdict;
 import dev.ironwright.launcher.ci.CheckSubject;
 import dev.ironwright.launcher.ci.CiFinding;
 import dev.ironwright.launcher.ci.CiFinding.Outcome;
@@ -10,6 +9,7 @@ import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.operations.simulate.SimulationDocument;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.reports.ExpectedVerdict;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.ironwright.launcher.cli.common;
 
 import dev.ironwright.explorer.Doubt;
-import dev.ironwright.invariants.options.OptionValueParser;
-import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.reports.options.OptionValueParser;
+import dev.ironwright.reports.text.LineWrapper;
 
 import picocli.CommandLine.Model.OptionSpec;
 

@@ -3,10 +3,10 @@ package dev.ironwright.launcher.cli.common;
 import static dev.ironwright.explorer.Verdict.Limit.CANCELLED;
 
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.report.ExpectedVerdict;
-import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.reports.ExpectedVerdict;
+import dev.ironwright.reports.text.LineWrapper;
 
 import java.util.Optional;
 

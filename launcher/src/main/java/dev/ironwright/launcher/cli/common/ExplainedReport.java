@@ -1,20 +1,20 @@
 package dev.ironwright.launcher.cli.common;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.report.document.DocumentBlock;
-import dev.ironwright.invariants.report.document.ReportDocument;
-import dev.ironwright.invariants.report.document.TitledTrace;
-import dev.ironwright.invariants.report.explain.Explainer;
-import dev.ironwright.invariants.report.explain.Explanation;
-import dev.ironwright.invariants.report.overview.TraceOverview;
-import dev.ironwright.invariants.report.text.ExplanationText;
-import dev.ironwright.invariants.report.text.OverviewText;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.operations.code.Correction;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.history.Linearizable;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.document.DocumentBlock;
+import dev.ironwright.reports.document.ReportDocument;
+import dev.ironwright.reports.document.TitledTrace;
+import dev.ironwright.reports.explain.Explainer;
+import dev.ironwright.reports.explain.Explanation;
+import dev.ironwright.reports.overview.TraceOverview;
+import dev.ironwright.reports.text.ExplanationText;
+import dev.ironwright.reports.text.OverviewText;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -4,12 +4,12 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 
-import dev.ironwright.invariants.itf.ItfFile;
-import dev.ironwright.invariants.report.text.ControlCharacters;
 import dev.ironwright.invariants.scenario.Assertion;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
 import dev.ironwright.invariants.scenario.ScenarioSyntaxException;
+import dev.ironwright.reports.itf.ItfFile;
+import dev.ironwright.reports.text.ControlCharacters;
 
 /// Recognises traces and scenarios written by older releases, which added no checksum, so that
 /// they can be overwritten without `--force`.

@@ -5,13 +5,8 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.itf.ItfWriter;
-import dev.ironwright.invariants.itf.TraceOrigin;
 import dev.ironwright.invariants.liveness.GoalObstacle;
 import dev.ironwright.invariants.liveness.Stall;
-import dev.ironwright.invariants.options.SearchOptions;
-import dev.ironwright.invariants.report.ModelDescriptions;
-import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.operations.prove.ProofAttempt;
@@ -22,6 +17,11 @@ import dev.ironwright.protocols.model.Ambiguities;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.reports.ModelDescriptions;
+import dev.ironwright.reports.TraceTree;
+import dev.ironwright.reports.itf.ItfWriter;
+import dev.ironwright.reports.itf.TraceOrigin;
+import dev.ironwright.reports.options.SearchOptions;
 
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.ironwright.launcher.cli.common;
 
 import dev.ironwright.explorer.Order;
-import dev.ironwright.invariants.options.SearchOptions;
+import dev.ironwright.reports.options.SearchOptions;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;

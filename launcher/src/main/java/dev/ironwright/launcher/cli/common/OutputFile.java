@@ -1,10 +1,10 @@
 package dev.ironwright.launcher.cli.common;
 
-import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.invariants.report.FileChecksum;
 import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.internal.LineEndings;
 import dev.ironwright.protocols.loader.TextFile;
+import dev.ironwright.reports.FileChecksum;
+import dev.ironwright.reports.options.OptionException;
 
 import picocli.CommandLine.Model.OptionSpec;
 

@@ -3,11 +3,11 @@ package dev.ironwright.launcher.cli.common;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 
-import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.invariants.options.OptionValueParser;
-import dev.ironwright.invariants.options.SearchOptions;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.reports.options.OptionException;
+import dev.ironwright.reports.options.OptionValueParser;
+import dev.ironwright.reports.options.SearchOptions;
 
 import picocli.CommandLine.ParseResult;
 

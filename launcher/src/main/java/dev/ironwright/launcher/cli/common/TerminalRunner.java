@@ -3,14 +3,14 @@ package dev.ironwright.launcher.cli.common;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.liveness.Stall;
-import dev.ironwright.invariants.report.document.StallWriter;
-import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.launcher.console.ProgressLine;
 import dev.ironwright.launcher.text.ProgressText;
 import dev.ironwright.operations.check.ModelCheck;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.document.StallWriter;
+import dev.ironwright.reports.text.LineWrapper;
 
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,9 @@
 package dev.ironwright.launcher.cli.course;
 
-import dev.ironwright.invariants.options.OptionException;
+import dev.ironwright.grader.CourseLab;
+import dev.ironwright.grader.Handout;
+import dev.ironwright.grader.LabArchive;
+import dev.ironwright.grader.LabException;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
@@ -8,11 +11,8 @@ import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
-import dev.ironwright.launcher.grading.CourseLab;
-import dev.ironwright.launcher.grading.Handout;
-import dev.ironwright.launcher.grading.LabArchive;
-import dev.ironwright.launcher.grading.LabException;
 import dev.ironwright.protocols.internal.FileNames;
+import dev.ironwright.reports.options.OptionException;
 
 import picocli.CommandLine.Model.CommandSpec;
 

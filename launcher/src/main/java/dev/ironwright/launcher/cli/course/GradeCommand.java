@@ -1,7 +1,17 @@
 package dev.ironwright.launcher.cli.course;
 
-import dev.ironwright.invariants.options.OptionValueParser;
-import dev.ironwright.invariants.report.text.LineWrapper;
+import dev.ironwright.grader.BatchGrader;
+import dev.ironwright.grader.ClassSubmissions;
+import dev.ironwright.grader.CourseLab;
+import dev.ironwright.grader.Grade;
+import dev.ironwright.grader.GradeJson;
+import dev.ironwright.grader.GradeTable;
+import dev.ironwright.grader.GradeText;
+import dev.ironwright.grader.Grader;
+import dev.ironwright.grader.LabException;
+import dev.ironwright.grader.PublicLab;
+import dev.ironwright.grader.Sandbox;
+import dev.ironwright.grader.Submission;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
@@ -10,19 +20,9 @@ import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.InterruptHandler;
-import dev.ironwright.launcher.grading.BatchGrader;
-import dev.ironwright.launcher.grading.ClassSubmissions;
-import dev.ironwright.launcher.grading.CourseLab;
-import dev.ironwright.launcher.grading.Grade;
-import dev.ironwright.launcher.grading.GradeJson;
-import dev.ironwright.launcher.grading.GradeTable;
-import dev.ironwright.launcher.grading.GradeText;
-import dev.ironwright.launcher.grading.Grader;
-import dev.ironwright.launcher.grading.LabException;
-import dev.ironwright.launcher.grading.PublicLab;
-import dev.ironwright.launcher.grading.Sandbox;
-import dev.ironwright.launcher.grading.Submission;
 import dev.ironwright.launcher.json.Json;
+import dev.ironwright.reports.options.OptionValueParser;
+import dev.ironwright.reports.text.LineWrapper;
 
 import picocli.CommandLine.Model.CommandSpec;
 

@@ -1,12 +1,12 @@
 package dev.ironwright.launcher.cli.course;
 
+import dev.ironwright.grader.Grade;
+import dev.ironwright.grader.GradeJson;
+import dev.ironwright.grader.GradeTable;
+import dev.ironwright.grader.Submission;
 import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
-import dev.ironwright.launcher.grading.Grade;
-import dev.ironwright.launcher.grading.GradeJson;
-import dev.ironwright.launcher.grading.GradeTable;
-import dev.ironwright.launcher.grading.Submission;
 import dev.ironwright.launcher.json.Json;
 
 import picocli.CommandLine.Model.OptionSpec;

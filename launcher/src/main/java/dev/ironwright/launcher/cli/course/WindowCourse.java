@@ -2,15 +2,15 @@ package dev.ironwright.launcher.cli.course;
 
 import com.google.gson.Gson;
 
-import dev.ironwright.invariants.options.CommandLineBuilder;
-import dev.ironwright.launcher.grading.CourseLab;
-import dev.ironwright.launcher.grading.Grader;
-import dev.ironwright.launcher.grading.LabException;
-import dev.ironwright.launcher.grading.LabFolder;
-import dev.ironwright.launcher.grading.LevelOutcome;
-import dev.ironwright.launcher.grading.Sandbox;
-import dev.ironwright.launcher.grading.Submission;
+import dev.ironwright.grader.CourseLab;
+import dev.ironwright.grader.Grader;
+import dev.ironwright.grader.LabException;
+import dev.ironwright.grader.LabFolder;
+import dev.ironwright.grader.LevelOutcome;
+import dev.ironwright.grader.Sandbox;
+import dev.ironwright.grader.Submission;
 import dev.ironwright.protocols.loader.TextFile;
+import dev.ironwright.reports.options.CommandLineBuilder;
 import dev.ironwright.workbench.services.CourseService;
 
 import java.io.IOException;

@@ -4,10 +4,6 @@ import com.google.common.collect.Sets;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.options.CommandLineBuilder;
-import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.invariants.prover.ProofRequest;
-import dev.ironwright.invariants.report.ExpectedVerdict;
 import dev.ironwright.launcher.cli.common.AcceptedDoubts;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
@@ -34,6 +30,10 @@ import dev.ironwright.protocols.generator.parts.ExportNames;
 import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.BoundsType;
+import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.reports.ExpectedVerdict;
+import dev.ironwright.reports.options.CommandLineBuilder;
+import dev.ironwright.reports.options.OptionException;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;

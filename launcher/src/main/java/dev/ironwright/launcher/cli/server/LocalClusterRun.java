@@ -3,8 +3,6 @@ package dev.ironwright.launcher.cli.server;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
@@ -18,6 +16,8 @@ import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.internal.Shell;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.BoundsType.Bound;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.text.LineWrapper;
 import dev.ironwright.runtime.BadConfigurationException;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;

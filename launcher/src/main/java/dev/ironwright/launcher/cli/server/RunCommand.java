@@ -1,7 +1,5 @@
 package dev.ironwright.launcher.cli.server;
 
-import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.CommandFailure;
@@ -15,6 +13,8 @@ import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.internal.FileNames;
+import dev.ironwright.reports.options.OptionException;
+import dev.ironwright.reports.text.LineWrapper;
 import dev.ironwright.runtime.BadConfigurationException;
 import dev.ironwright.runtime.ClusterConfiguration;
 import dev.ironwright.runtime.HostCode;

@@ -2,10 +2,10 @@ package dev.ironwright.launcher.cli.server;
 
 import com.google.common.collect.ImmutableMultiset;
 
-import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.reports.ModelDescriptions;
 import dev.ironwright.runtime.HostName;
 
 import java.util.List;

@@ -4,7 +4,6 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.scenario.Assertion;
 import dev.ironwright.invariants.scenario.ScenarioLine;
 import dev.ironwright.invariants.scenario.ShortestPathFinder;
@@ -17,6 +16,7 @@ import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.launcher.console.ProgressLine;
 import dev.ironwright.launcher.text.ProgressText;
 import dev.ironwright.protocols.internal.Shell;
+import dev.ironwright.reports.options.OptionException;
 
 import java.util.List;
 import java.util.Optional;

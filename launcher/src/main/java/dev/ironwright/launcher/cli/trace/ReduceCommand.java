@@ -3,18 +3,12 @@ package dev.ironwright.launcher.cli.trace;
 import com.google.common.base.Joiner;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.itf.ItfFile;
-import dev.ironwright.invariants.itf.ItfReplay;
-import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.reduction.IoEventLog;
 import dev.ironwright.invariants.reduction.LiptonReduction;
 import dev.ironwright.invariants.reduction.RandomIoInterleaver;
 import dev.ironwright.invariants.reduction.ReductionObligation;
 import dev.ironwright.invariants.reduction.ReductionReplay;
 import dev.ironwright.invariants.reduction.ReductionViolation;
-import dev.ironwright.invariants.report.FileChecksum;
-import dev.ironwright.invariants.report.text.LineWrapper;
-import dev.ironwright.invariants.report.text.LiptonReductionText;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
@@ -27,6 +21,12 @@ import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.EventLogJson;
 import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.json.ReductionJson;
+import dev.ironwright.reports.FileChecksum;
+import dev.ironwright.reports.itf.ItfFile;
+import dev.ironwright.reports.itf.ItfReplay;
+import dev.ironwright.reports.options.OptionException;
+import dev.ironwright.reports.text.LineWrapper;
+import dev.ironwright.reports.text.LiptonReductionText;
 
 import picocli.CommandLine.Model.CommandSpec;
 

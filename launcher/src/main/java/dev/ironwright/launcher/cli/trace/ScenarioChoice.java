@@ -2,7 +2,6 @@ package dev.ironwright.launcher.cli.trace;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.ironwright.invariants.itf.StoredPaths;
 import dev.ironwright.invariants.scenario.Assertion;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
@@ -16,6 +15,7 @@ import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.loader.UndecodableException;
 import dev.ironwright.protocols.loader.internal.source.InputFileKind;
+import dev.ironwright.reports.itf.StoredPaths;
 
 import java.io.IOException;
 import java.nio.file.Files;

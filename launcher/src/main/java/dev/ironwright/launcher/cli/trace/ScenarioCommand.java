@@ -3,10 +3,6 @@ package dev.ironwright.launcher.cli.trace;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.intervention.ManualExecution;
-import dev.ironwright.invariants.itf.TraceInterventions;
-import dev.ironwright.invariants.itf.TraceNote;
-import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioReplayer;
@@ -25,6 +21,10 @@ import dev.ironwright.launcher.json.ScenarioJson;
 import dev.ironwright.launcher.text.ScenarioText;
 import dev.ironwright.protocols.internal.Shell;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.reports.intervention.ManualExecution;
+import dev.ironwright.reports.itf.TraceInterventions;
+import dev.ironwright.reports.itf.TraceNote;
+import dev.ironwright.reports.text.LineWrapper;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;

@@ -2,10 +2,7 @@ package dev.ironwright.launcher.cli.trace;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.itf.StoredPaths;
 import dev.ironwright.invariants.liveness.Stall;
-import dev.ironwright.invariants.report.FileChecksum;
-import dev.ironwright.invariants.report.LocalPaths;
 import dev.ironwright.invariants.scenario.Assertion;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
@@ -16,6 +13,9 @@ import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.internal.Shell;
+import dev.ironwright.reports.FileChecksum;
+import dev.ironwright.reports.LocalPaths;
+import dev.ironwright.reports.itf.StoredPaths;
 
 import java.io.IOException;
 import java.util.Optional;

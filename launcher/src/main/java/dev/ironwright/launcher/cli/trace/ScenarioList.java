@@ -1,9 +1,9 @@
 package dev.ironwright.launcher.cli.trace;
 
-import dev.ironwright.invariants.report.text.AnsiStyle;
-import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.cli.trace.ScenarioChoice.BuiltInScenario;
 import dev.ironwright.launcher.json.Json;
+import dev.ironwright.reports.text.AnsiStyle;
+import dev.ironwright.reports.text.LineWrapper;
 
 import java.util.ArrayList;
 import java.util.List;

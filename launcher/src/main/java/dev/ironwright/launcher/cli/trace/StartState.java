@@ -1,9 +1,6 @@
 package dev.ironwright.launcher.cli.trace;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.itf.ItfFile;
-import dev.ironwright.invariants.itf.ItfReplay;
-import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.launcher.cli.common.CommandFailure;
@@ -13,6 +10,9 @@ import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.internal.Shell;
 import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.TraceTree;
+import dev.ironwright.reports.itf.ItfFile;
+import dev.ironwright.reports.itf.ItfReplay;
 
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

@@ -1,15 +1,5 @@
 package dev.ironwright.launcher.cli.trace;
 
-import dev.ironwright.invariants.itf.ItfFile;
-import dev.ironwright.invariants.itf.ItfReplay;
-import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.document.ReportDocument;
-import dev.ironwright.invariants.report.overview.TraceOverview;
-import dev.ironwright.invariants.report.text.LineWrapper;
-import dev.ironwright.invariants.report.text.OverviewText;
-import dev.ironwright.invariants.report.text.TraceText;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.CommandFailure;
@@ -22,6 +12,16 @@ import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.text.ReplayText;
 import dev.ironwright.protocols.loader.internal.source.InputFileKind;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.TraceTree;
+import dev.ironwright.reports.document.ReportDocument;
+import dev.ironwright.reports.itf.ItfFile;
+import dev.ironwright.reports.itf.ItfReplay;
+import dev.ironwright.reports.options.OptionException;
+import dev.ironwright.reports.overview.TraceOverview;
+import dev.ironwright.reports.text.LineWrapper;
+import dev.ironwright.reports.text.OverviewText;
+import dev.ironwright.reports.text.TraceText;
 
 import picocli.CommandLine.Model.CommandSpec;
 

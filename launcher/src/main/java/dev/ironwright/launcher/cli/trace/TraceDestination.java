@@ -2,8 +2,6 @@ package dev.ironwright.launcher.cli.trace;
 
 import com.google.gson.JsonObject;
 
-import dev.ironwright.invariants.itf.ItfFile;
-import dev.ironwright.invariants.itf.StoredPaths;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.OutputFile;
@@ -11,6 +9,8 @@ import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.internal.Shell;
+import dev.ironwright.reports.itf.ItfFile;
+import dev.ironwright.reports.itf.StoredPaths;
 
 import java.io.IOException;
 import java.util.Optional;

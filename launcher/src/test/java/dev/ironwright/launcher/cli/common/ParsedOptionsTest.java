@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.launcher.cli.CommandDispatcher;
 import dev.ironwright.protocols.Network;
+import dev.ironwright.reports.options.OptionException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

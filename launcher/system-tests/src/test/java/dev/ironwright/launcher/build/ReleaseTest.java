@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.report.Version;
+import dev.ironwright.reports.Version;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -2,15 +2,15 @@ package dev.ironwright.workbench.explore.hosts;
 
 import com.google.common.collect.Multimaps;
 
+import dev.ironwright.diagrams.picture.StatePictures;
 import dev.ironwright.explorer.Step;
-import dev.ironwright.invariants.intervention.HostStatus;
-import dev.ironwright.invariants.intervention.NetworkFaults;
-import dev.ironwright.invariants.intervention.UserInterventions;
-import dev.ironwright.invariants.report.picture.StatePictures;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ActionType;
+import dev.ironwright.reports.intervention.HostStatus;
+import dev.ironwright.reports.intervention.NetworkFaults;
+import dev.ironwright.reports.intervention.UserInterventions;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.ShapeNodeFactory;

@@ -2,7 +2,7 @@ package dev.ironwright.workbench.explore.hosts;
 
 import com.google.common.collect.Lists;
 
-import dev.ironwright.invariants.report.diagram.SequenceLayout;
+import dev.ironwright.diagrams.SequenceLayout;
 
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyIntegerProperty;

@@ -2,9 +2,9 @@ package dev.ironwright.workbench.explore.hosts;
 
 import com.google.common.base.Ascii;
 
-import dev.ironwright.invariants.intervention.UserInterventions;
-import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.protocols.Trigger;
+import dev.ironwright.reports.ValueText;
+import dev.ironwright.reports.intervention.UserInterventions;
 import dev.ironwright.workbench.explore.steps.AvailableSteps;
 
 import javafx.scene.control.ContextMenu;

@@ -2,15 +2,15 @@ package dev.ironwright.workbench.explore.hosts;
 
 import com.google.common.base.Ascii;
 
+import dev.ironwright.diagrams.picture.StatePictures;
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.invariants.report.ValueText;
-import dev.ironwright.invariants.report.picture.StatePictures;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Shape;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Records;
+import dev.ironwright.reports.ValueText;
 import dev.ironwright.workbench.explore.steps.AvailableSteps;
 
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.explore.hosts;
 
-import dev.ironwright.invariants.report.diagram.SequenceLayout;
+import dev.ironwright.diagrams.SequenceLayout;
 import dev.ironwright.workbench.controls.ShapeNodeFactory;
 import dev.ironwright.workbench.explore.steps.EnabledStep;
 import dev.ironwright.workbench.theme.Palette;

@@ -2,7 +2,7 @@ package dev.ironwright.workbench.explore.hosts;
 
 import atlantafx.base.theme.Styles;
 
-import dev.ironwright.invariants.report.picture.StatePictures;
+import dev.ironwright.diagrams.picture.StatePictures;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;

@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.explore.scenario;
 
+import dev.ironwright.diagrams.picture.StatePicture;
+import dev.ironwright.diagrams.picture.StatePictures;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.report.picture.StatePicture;
-import dev.ironwright.invariants.report.picture.StatePictures;
 import dev.ironwright.invariants.scenario.QuizReplay;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;

@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.explore.scenario;
 
-import dev.ironwright.invariants.intervention.InterventionDirectives;
-import dev.ironwright.invariants.intervention.UserInterventions;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
+import dev.ironwright.reports.intervention.InterventionDirectives;
+import dev.ironwright.reports.intervention.UserInterventions;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 

@@ -6,12 +6,12 @@ import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.CallFormatter;
 import dev.ironwright.workbench.services.InteractiveExplorer.ClaimResults;
 
 import java.util.ArrayList;

@@ -5,11 +5,11 @@ import com.google.common.collect.ImmutableMultiset;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.intervention.PacketRefusal;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.intervention.PacketRefusal;
 
 import java.util.List;
 import java.util.Optional;

@@ -3,10 +3,10 @@ package dev.ironwright.workbench.explore.steps;
 import com.google.common.collect.Sets;
 
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.invariants.intervention.ManualExecution;
-import dev.ironwright.invariants.intervention.UserInterventions;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.intervention.ManualExecution;
+import dev.ironwright.reports.intervention.UserInterventions;
 
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -8,14 +8,14 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.intervention.PacketRefusal;
-import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.invariants.scenario.BoundLifter;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.reports.CallFormatter;
+import dev.ironwright.reports.intervention.PacketRefusal;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.InteractiveExplorer;
 

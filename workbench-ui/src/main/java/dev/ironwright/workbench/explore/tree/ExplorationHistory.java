@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.explore.tree;
 
-import dev.ironwright.invariants.intervention.UserInterventions;
+import dev.ironwright.reports.intervention.UserInterventions;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package dev.ironwright.workbench.explore.tree;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.intervention.FaultEvent;
-import dev.ironwright.invariants.intervention.UserInterventions;
 import dev.ironwright.invariants.scenario.ScenarioLine;
+import dev.ironwright.reports.intervention.FaultEvent;
+import dev.ironwright.reports.intervention.UserInterventions;
 import dev.ironwright.workbench.services.InteractiveExplorer.ClaimResults;
 
 import java.util.ArrayDeque;

@@ -2,8 +2,8 @@ package dev.ironwright.workbench.explore.tree;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.intervention.ManualExecution;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.reports.intervention.ManualExecution;
 import dev.ironwright.workbench.explore.steps.ExploredModel;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.InteractiveExplorer.ClaimResults;

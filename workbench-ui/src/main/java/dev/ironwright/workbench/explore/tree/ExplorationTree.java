@@ -2,7 +2,7 @@ package dev.ironwright.workbench.explore.tree;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.intervention.UserInterventions;
+import dev.ironwright.reports.intervention.UserInterventions;
 import dev.ironwright.workbench.explore.steps.EnabledStep;
 
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.ironwright.workbench.explore.tree;
 
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.invariants.intervention.InterventionDirectives;
-import dev.ironwright.invariants.intervention.UserInterventions;
-import dev.ironwright.invariants.report.StateSnapshot;
-import dev.ironwright.invariants.report.TraceEvent;
-import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.StateSnapshot;
+import dev.ironwright.reports.TraceEvent;
+import dev.ironwright.reports.TraceTree;
+import dev.ironwright.reports.intervention.InterventionDirectives;
+import dev.ironwright.reports.intervention.UserInterventions;
 import dev.ironwright.workbench.explore.steps.EnabledStep;
 import dev.ironwright.workbench.explore.steps.ExploredModel;
 

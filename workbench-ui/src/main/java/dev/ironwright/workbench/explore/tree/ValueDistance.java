@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.explore.tree;
 
-import dev.ironwright.invariants.report.StateSnapshot;
-import dev.ironwright.invariants.report.ValueTree;
+import dev.ironwright.reports.StateSnapshot;
+import dev.ironwright.reports.ValueTree;
 
 import java.util.Collection;
 import java.util.LinkedHashSet;

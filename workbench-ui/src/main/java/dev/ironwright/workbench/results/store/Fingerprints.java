@@ -5,11 +5,11 @@ import com.google.common.base.Suppliers;
 import com.google.common.hash.Hashing;
 import com.google.common.io.Files;
 
-import dev.ironwright.invariants.report.Version;
 import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.ModelInputs;
 import dev.ironwright.protocols.loader.internal.source.ClassPath;
+import dev.ironwright.reports.Version;
 
 import java.io.File;
 import java.util.ArrayList;

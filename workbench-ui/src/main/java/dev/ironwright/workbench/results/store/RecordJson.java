@@ -12,8 +12,8 @@ import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
 
-import dev.ironwright.invariants.report.TraceEvent;
-import dev.ironwright.invariants.report.ValueTree;
+import dev.ironwright.reports.TraceEvent;
+import dev.ironwright.reports.ValueTree;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,11 +2,11 @@ package dev.ironwright.workbench.trace.detail;
 
 import com.google.common.collect.Iterables;
 
-import dev.ironwright.invariants.report.explain.ChangedLines;
-import dev.ironwright.invariants.report.explain.Explanation;
-import dev.ironwright.invariants.report.flow.SourceLine;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.reports.explain.ChangedLines;
+import dev.ironwright.reports.explain.Explanation;
+import dev.ironwright.reports.flow.SourceLine;
 import dev.ironwright.workbench.code.JavaTokens;
 
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package dev.ironwright.workbench.trace.detail;
 
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.invariants.report.CallFormatter;
-import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.CallFormatter;
+import dev.ironwright.reports.ValueText;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;

@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.trace.detail;
 
-import dev.ironwright.invariants.report.explain.Explanation;
+import dev.ironwright.reports.explain.Explanation;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.property.ReadOnlyObjectProperty;

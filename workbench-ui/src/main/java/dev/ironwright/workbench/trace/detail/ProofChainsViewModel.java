@@ -4,9 +4,9 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.liveness.ProofChainHistory;
 import dev.ironwright.invariants.liveness.ProofChainPosition;
 import dev.ironwright.invariants.liveness.ProofChainProgress;
-import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.protocols.Chain;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.CallFormatter;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 

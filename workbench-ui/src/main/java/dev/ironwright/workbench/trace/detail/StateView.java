@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.trace.detail;
 
-import dev.ironwright.invariants.report.flow.ValueLocation;
-import dev.ironwright.invariants.report.flow.ValuePath;
+import dev.ironwright.reports.flow.ValueLocation;
+import dev.ironwright.reports.flow.ValuePath;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.FollowValueEvent;
 import dev.ironwright.workbench.controls.Panes;

@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.trace.detail;
 
-import dev.ironwright.invariants.report.explain.ChangedLines;
-import dev.ironwright.invariants.report.explain.Explanation;
 import dev.ironwright.protocols.loader.Span;
+import dev.ironwright.reports.explain.ChangedLines;
+import dev.ironwright.reports.explain.Explanation;
 
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.trace.detail;
 
-import dev.ironwright.invariants.report.flow.SourceLine;
+import dev.ironwright.reports.flow.SourceLine;
 import dev.ironwright.workbench.code.EditSourceEvent;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;

@@ -2,14 +2,14 @@ package dev.ironwright.workbench.trace.detail;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.report.explain.ChangedLines;
-import dev.ironwright.invariants.report.explain.Explainer;
-import dev.ironwright.invariants.report.explain.MissingFairness;
 import dev.ironwright.operations.code.GeneratedImplementation.MethodStatus;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.reports.explain.ChangedLines;
+import dev.ironwright.reports.explain.Explainer;
+import dev.ironwright.reports.explain.MissingFairness;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.BackgroundJob;

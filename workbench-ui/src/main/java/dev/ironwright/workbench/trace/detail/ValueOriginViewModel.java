@@ -1,11 +1,11 @@
 package dev.ironwright.workbench.trace.detail;
 
-import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.explain.Provenance;
-import dev.ironwright.invariants.report.flow.SourceLine;
-import dev.ironwright.invariants.report.flow.ValueLocation;
-import dev.ironwright.invariants.report.overview.LoopFocus;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.reports.TraceTree;
+import dev.ironwright.reports.explain.Provenance;
+import dev.ironwright.reports.flow.SourceLine;
+import dev.ironwright.reports.flow.ValueLocation;
+import dev.ironwright.reports.overview.LoopFocus;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;

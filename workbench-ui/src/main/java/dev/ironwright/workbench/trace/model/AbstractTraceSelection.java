@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.trace.model;
 
+import dev.ironwright.diagrams.SequenceDiagram;
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
 
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;

@@ -1,25 +1,25 @@
 package dev.ironwright.workbench.trace.model;
 
+import dev.ironwright.diagrams.SequenceDiagram;
+import dev.ironwright.diagrams.SequenceDiagramBuilder;
 import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.intervention.ManualExecution;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.liveness.Stall;
 import dev.ironwright.invariants.liveness.StallReport;
-import dev.ironwright.invariants.report.StallMarks;
-import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
-import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
-import dev.ironwright.invariants.report.document.TitledTrace;
-import dev.ironwright.invariants.report.overview.LoopFocus;
-import dev.ironwright.invariants.report.overview.TraceOverview;
-import dev.ironwright.invariants.report.text.AnsiStyle;
-import dev.ironwright.invariants.report.text.TraceText;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.StallMarks;
+import dev.ironwright.reports.TraceTree;
+import dev.ironwright.reports.document.TitledTrace;
+import dev.ironwright.reports.intervention.ManualExecution;
+import dev.ironwright.reports.overview.LoopFocus;
+import dev.ironwright.reports.overview.TraceOverview;
+import dev.ironwright.reports.text.AnsiStyle;
+import dev.ironwright.reports.text.TraceText;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.run.ViolatedClaim;
 

@@ -1,10 +1,10 @@
 package dev.ironwright.workbench.trace.model;
 
-import dev.ironwright.invariants.report.ValueDiff;
-import dev.ironwright.invariants.report.ValueText;
-import dev.ironwright.invariants.report.ValueTree;
-import dev.ironwright.invariants.report.ValueTrees;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.reports.ValueDiff;
+import dev.ironwright.reports.ValueText;
+import dev.ironwright.reports.ValueTree;
+import dev.ironwright.reports.ValueTrees;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,10 +2,10 @@ package dev.ironwright.workbench.trace.model;
 
 import com.google.common.collect.Maps;
 
-import dev.ironwright.invariants.report.ValueTree;
-import dev.ironwright.invariants.report.ValueTrees;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.reports.ValueTree;
+import dev.ironwright.reports.ValueTrees;
 
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.trace.model;
 
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.reports.ValueText;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.ironwright.workbench.trace.model;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.report.StallMarks;
+import dev.ironwright.reports.StallMarks;
 
 import java.util.ArrayList;
 import java.util.Comparator;

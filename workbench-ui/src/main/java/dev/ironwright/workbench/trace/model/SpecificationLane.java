@@ -1,12 +1,12 @@
 package dev.ironwright.workbench.trace.model;
 
+import dev.ironwright.diagrams.SequenceDiagram;
+import dev.ironwright.diagrams.SequenceDiagram.DiagramRow;
+import dev.ironwright.diagrams.SequenceDiagram.Lane;
 import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.AbstractRun.Attempt;
-import dev.ironwright.invariants.report.ValueText;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.DiagramRow;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.Lane;
 import dev.ironwright.protocols.Action;
+import dev.ironwright.reports.ValueText;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.ironwright.workbench.trace.model;
 
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.invariants.intervention.HostStatus;
-import dev.ironwright.invariants.intervention.UserInterventions;
-import dev.ironwright.invariants.report.flow.ValuePath;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.reports.flow.ValuePath;
+import dev.ironwright.reports.intervention.HostStatus;
+import dev.ironwright.reports.intervention.UserInterventions;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -2,19 +2,19 @@ package dev.ironwright.workbench.trace.model;
 
 import com.google.common.collect.LinkedHashMultimap;
 
+import dev.ironwright.diagrams.SequenceDiagram;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.intervention.HostStatus;
-import dev.ironwright.invariants.report.CallFormatter;
-import dev.ironwright.invariants.report.HostNames;
-import dev.ironwright.invariants.report.StallMarks;
-import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.ValueText;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.CallFormatter;
+import dev.ironwright.reports.HostNames;
+import dev.ironwright.reports.StallMarks;
+import dev.ironwright.reports.TraceTree;
+import dev.ironwright.reports.ValueText;
+import dev.ironwright.reports.intervention.HostStatus;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -4,11 +4,11 @@ import com.google.common.collect.Maps;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
-import dev.ironwright.invariants.report.TraceEvent;
-import dev.ironwright.invariants.report.ValueTree;
-import dev.ironwright.invariants.report.ValueTrees;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Records;
+import dev.ironwright.reports.TraceEvent;
+import dev.ironwright.reports.ValueTree;
+import dev.ironwright.reports.ValueTrees;
 
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.trace.model;
 
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.diagrams.SequenceDiagram;
 
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;

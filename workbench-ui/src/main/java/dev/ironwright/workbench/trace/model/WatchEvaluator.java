@@ -3,12 +3,12 @@ package dev.ironwright.workbench.trace.model;
 import com.google.common.collect.Maps;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.StateExpression;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Records;
+import dev.ironwright.reports.ValueText;
 
 import java.util.ArrayList;
 import java.util.Comparator;

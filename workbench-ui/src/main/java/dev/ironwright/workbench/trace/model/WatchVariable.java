@@ -3,13 +3,13 @@ package dev.ironwright.workbench.trace.model;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.report.Inboxes;
 import dev.ironwright.protocols.Inbox;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.Inboxes;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.trace.sequence;
 
-import dev.ironwright.invariants.report.diagram.Pen;
+import dev.ironwright.diagrams.Pen;
 import dev.ironwright.workbench.theme.Fonts;
 
 import javafx.geometry.VPos;

@@ -2,10 +2,10 @@ package dev.ironwright.workbench.trace.sequence;
 
 import com.google.common.primitives.ImmutableIntArray;
 
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.Arrow;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.DiagramRow;
-import dev.ironwright.invariants.report.diagram.VisibleSequence;
+import dev.ironwright.diagrams.SequenceDiagram;
+import dev.ironwright.diagrams.SequenceDiagram.Arrow;
+import dev.ironwright.diagrams.SequenceDiagram.DiagramRow;
+import dev.ironwright.diagrams.VisibleSequence;
 import dev.ironwright.workbench.trace.model.RepeatedSteps;
 import dev.ironwright.workbench.trace.model.TraceSelection;
 

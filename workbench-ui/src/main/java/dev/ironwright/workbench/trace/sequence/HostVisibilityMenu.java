@@ -5,8 +5,8 @@ import atlantafx.base.theme.Styles;
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Multisets;
 
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.Lane;
+import dev.ironwright.diagrams.SequenceDiagram;
+import dev.ironwright.diagrams.SequenceDiagram.Lane;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.theme.Icons;
 

@@ -1,10 +1,10 @@
 package dev.ironwright.workbench.trace.sequence;
 
-import dev.ironwright.invariants.report.diagram.PictureColours;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
-import dev.ironwright.invariants.report.diagram.SequenceDrawing;
-import dev.ironwright.invariants.report.diagram.SequenceLayout;
-import dev.ironwright.invariants.report.diagram.VisibleSequence;
+import dev.ironwright.diagrams.PictureColours;
+import dev.ironwright.diagrams.SequenceDiagram;
+import dev.ironwright.diagrams.SequenceDrawing;
+import dev.ironwright.diagrams.SequenceLayout;
+import dev.ironwright.diagrams.VisibleSequence;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.ZoomAwareCanvas;
 import dev.ironwright.workbench.platform.Shortcut;

@@ -1,10 +1,10 @@
 package dev.ironwright.workbench.trace.sequence;
 
-import static dev.ironwright.invariants.report.diagram.SequenceLayout.HEADER_HEIGHT;
+import static dev.ironwright.diagrams.SequenceLayout.HEADER_HEIGHT;
 
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
-import dev.ironwright.invariants.report.diagram.SequenceLayout;
-import dev.ironwright.invariants.report.diagram.VisibleSequence;
+import dev.ironwright.diagrams.SequenceDiagram;
+import dev.ironwright.diagrams.SequenceLayout;
+import dev.ironwright.diagrams.VisibleSequence;
 
 import java.awt.geom.Rectangle2D;
 import java.util.Optional;

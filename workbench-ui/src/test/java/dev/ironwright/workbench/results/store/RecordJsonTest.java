@@ -2,8 +2,8 @@ package dev.ironwright.workbench.results.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.ironwright.invariants.report.TraceEvent;
-import dev.ironwright.invariants.report.ValueTree;
+import dev.ironwright.reports.TraceEvent;
+import dev.ironwright.reports.ValueTree;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -3,10 +3,10 @@ package dev.ironwright.workbench.trace.detail;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.report.explain.ChangedLines;
-import dev.ironwright.invariants.report.explain.Explanation;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
+import dev.ironwright.reports.explain.ChangedLines;
+import dev.ironwright.reports.explain.Explanation;
 
 import org.junit.jupiter.api.Test;
 

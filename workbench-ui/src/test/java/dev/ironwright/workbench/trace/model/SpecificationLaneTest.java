@@ -2,11 +2,11 @@ package dev.ironwright.workbench.trace.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.ironwright.diagrams.SequenceDiagram;
+import dev.ironwright.diagrams.SequenceDiagramBuilder;
 import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.AbstractRun.Attempt;
 import dev.ironwright.explorer.AbstractRun.Difference;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
-import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
 import dev.ironwright.workbench.fixtures.Relay;
 import dev.ironwright.workbench.fixtures.Relays;
 

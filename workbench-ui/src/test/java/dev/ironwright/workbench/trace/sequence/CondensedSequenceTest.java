@@ -2,11 +2,11 @@ package dev.ironwright.workbench.trace.sequence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.Arrow;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.DiagramRow;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.Lane;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.PacketOutcome;
+import dev.ironwright.diagrams.SequenceDiagram;
+import dev.ironwright.diagrams.SequenceDiagram.Arrow;
+import dev.ironwright.diagrams.SequenceDiagram.DiagramRow;
+import dev.ironwright.diagrams.SequenceDiagram.Lane;
+import dev.ironwright.diagrams.SequenceDiagram.PacketOutcome;
 import dev.ironwright.workbench.trace.model.RepeatedSteps;
 import dev.ironwright.workbench.trace.model.StepRow;
 

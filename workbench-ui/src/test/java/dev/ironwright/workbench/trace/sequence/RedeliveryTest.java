@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.report.Redeliveries;
-import dev.ironwright.invariants.report.diagram.DiagramEvents;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
-import dev.ironwright.invariants.report.diagram.VisibleSequence;
+import dev.ironwright.diagrams.DiagramEvents;
+import dev.ironwright.diagrams.SequenceDiagram;
+import dev.ironwright.diagrams.VisibleSequence;
+import dev.ironwright.reports.Redeliveries;
 import dev.ironwright.workbench.fixtures.Caches;
 
 import org.junit.jupiter.api.Test;

@@ -1,16 +1,16 @@
 package dev.ironwright.workbench.trace.sequence;
 
-import static dev.ironwright.invariants.report.diagram.SequenceLayout.HEADER_HEIGHT;
+import static dev.ironwright.diagrams.SequenceLayout.HEADER_HEIGHT;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.report.diagram.SequenceDiagram;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.Arrow;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.DiagramRow;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.Lane;
-import dev.ironwright.invariants.report.diagram.SequenceDiagram.PacketOutcome;
-import dev.ironwright.invariants.report.diagram.VisibleSequence;
+import dev.ironwright.diagrams.SequenceDiagram;
+import dev.ironwright.diagrams.SequenceDiagram.Arrow;
+import dev.ironwright.diagrams.SequenceDiagram.DiagramRow;
+import dev.ironwright.diagrams.SequenceDiagram.Lane;
+import dev.ironwright.diagrams.SequenceDiagram.PacketOutcome;
+import dev.ironwright.diagrams.VisibleSequence;
 
 import org.junit.jupiter.api.Test;
 

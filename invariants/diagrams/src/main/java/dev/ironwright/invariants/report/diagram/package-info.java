@@ -1,6 +1,0 @@
-/// Lays out sequence diagrams, state machines, client timelines and state pictures, and exports
-/// them as SVG, PNG, PDF, HTML, Mermaid or PlantUML.
-@NullMarked
-package dev.ironwright.invariants.report.diagram;
-
-import org.jspecify.annotations.NullMarked;

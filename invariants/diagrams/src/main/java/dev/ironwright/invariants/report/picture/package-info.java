@@ -1,6 +1,0 @@
-/// Evaluates the custom state visualizations that a model defines as
-/// [dev.ironwright.protocols.Picture] records. See [StatePictures].
-@NullMarked
-package dev.ironwright.invariants.report.picture;
-
-import org.jspecify.annotations.NullMarked;

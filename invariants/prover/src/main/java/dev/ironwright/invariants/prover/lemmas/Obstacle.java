@@ -1,8 +1,0 @@
-package dev.ironwright.invariants.prover.lemmas;
-
-import dev.ironwright.invariants.prover.validation.SolverCounterexample;
-
-import java.util.Optional;
-
-/// An obligation of a claim, with a counterexample that no lemma excludes.
-public record Obstacle(ObligationName obligation, Optional<SolverCounterexample> counterexample) {}

@@ -1,5 +1,0 @@
-/// Searches for the lemmas that a proof lacks. The prover checks the result.
-@NullMarked
-package dev.ironwright.invariants.prover.lemmas;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Proofs of liveness claims from invariants, ranks and the declared fairness.
-@NullMarked
-package dev.ironwright.invariants.prover.liveness;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// First-order formulas over integers and booleans, with aggregates over finite sets.
-@NullMarked
-package dev.ironwright.invariants.prover.logic;
-
-import org.jspecify.annotations.NullMarked;

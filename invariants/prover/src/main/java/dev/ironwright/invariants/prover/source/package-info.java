@@ -1,5 +1,0 @@
-/// Evaluates a model's Java source, as attributed by javac, over symbolic values.
-@NullMarked
-package dev.ironwright.invariants.prover.source;
-
-import org.jspecify.annotations.NullMarked;

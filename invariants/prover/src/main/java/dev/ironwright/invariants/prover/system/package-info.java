@@ -1,5 +1,0 @@
-/// A protocol as a symbolic transition system, with its claims and their proof obligations.
-@NullMarked
-package dev.ironwright.invariants.prover.system;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package dev.ironwright.invariants.prover.validation;
-
-import dev.ironwright.invariants.prover.value.UnknownCalls;
-
-import java.util.List;
-
-/// A call of opaque code that the compiled model has completed.
-public record RealCall(UnknownCalls.Callee callee, List<Object> arguments, Object result) {}

@@ -1,6 +1,0 @@
-/// Symbolic Java values. Their structure exists only in the translator; the solver sees their
-/// scalars.
-@NullMarked
-package dev.ironwright.invariants.prover.value;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,47 @@
+package dev.ironwright.prover;
+
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.estimate.UnboundedFieldDetector;
+import dev.ironwright.invariants.induction.budget.TimeBudget;
+import dev.ironwright.invariants.liveness.LivenessChecker;
+import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.prover.validation.ModelSizes;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// Searches a limited number of states for a violation of a liveness claim.
+record ShortLassoSearch(ModelSizes sizes, TimeBudget budget, Consumer<String> progressListener) {
+    private static final int MAX_DEPTH = 256;
+
+    /// Returns empty if the bounds disable the claim or have too many clocks, or the time is up.
+    Optional<LivenessReport> run(ClaimType claim, ModelSizes.SizedInstance size, long maxStates) {
+        if (!size.instance().model().claims().contains(claim)
+                || sizes.hasTooManyClocks(size)
+                || budget.isExhausted()) {
+            return Optional.empty();
+        }
+        progressListener.accept("searching for a lasso with " + size.description());
+        var plan = new ShortSearch(maxStates, budget).planFor(size).withMaxDepth(MAX_DEPTH);
+        var instance = size.instance().claiming(List.of(claim.name()));
+        return Optional.of(
+                UnboundedFieldDetector.disabledDuring(
+                        () -> LivenessChecker.check(instance, plan, budget.control(), _ -> {})));
+    }
+
+    /// Returns the outcome of a proof if a search at this size has refuted the claim.
+    Optional<ProofOutcome> violationIn(
+            LivenessReport search, ClaimType claim, ModelSizes.SizedInstance size) {
+        var verdict = search.report().verdict();
+        boolean isViolation =
+                verdict instanceof Verdict.NotLive
+                        || verdict instanceof Verdict.BrokenLink
+                        || (verdict instanceof Verdict.Failed && !sizes.exceedsBase(size));
+        return isViolation
+                ? Optional.of(
+                        new ProofOutcome.Violated(LivenessRun.obligationOf(claim), search.report()))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,5 @@
+/// Translates the contracts of opaque code to axioms.
+@NullMarked
+package dev.ironwright.prover.contract;
+
+import org.jspecify.annotations.NullMarked;

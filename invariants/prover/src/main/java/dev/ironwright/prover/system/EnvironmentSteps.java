@@ -1,0 +1,162 @@
+package dev.ironwright.prover.system;
+
+import dev.ironwright.explorer.Step;
+import dev.ironwright.protocols.Message;
+import dev.ironwright.prover.logic.Term;
+import dev.ironwright.prover.logic.Terms;
+import dev.ironwright.prover.value.Failures;
+import dev.ironwright.prover.value.Layout;
+import dev.ironwright.prover.value.Role;
+import dev.ironwright.prover.value.SymbolicCollection;
+import dev.ironwright.prover.value.SymbolicFaults.RoleCrashes;
+import dev.ironwright.prover.value.Value;
+import dev.ironwright.prover.value.Value.Marker;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/// The steps of the environment: packet loss, packet duplication, crashes and clock ticks.
+///
+/// A crashed host restarts at once, and a partition is only a reason to lose packets. Being down
+/// or cut off merely disables steps, so ignoring it adds executions. Restarts and changes of
+/// partitions are stuttering steps, because a translated claim reads only the clocks of the
+/// `Environment`.
+public final class EnvironmentSteps {
+    public static final String TICK = "(clock tick)";
+    public static final String PACKET_LOSS = "(packet loss)";
+    public static final String PACKET_DUPLICATION = "(packet duplication)";
+
+    /// The name of the step that changes nothing, which a claim about steps must allow.
+    public static final String STUTTERING = "(stuttering)";
+
+    private EnvironmentSteps() {}
+
+    /// Returns the name of the step in which a host of the named role crashes.
+    public static String crashStepName(String roleName) {
+        return "(" + roleName + " crash)";
+    }
+
+    /// Returns the name that a proof has for a step of the explorer.
+    public static String stepNameOf(Step step) {
+        return switch (step) {
+            case Step.Taken taken -> taken.action().getClass().getSimpleName();
+            case Step.Shared shared -> shared.action().getClass().getSimpleName();
+            case Step.Drop _ -> PACKET_LOSS;
+            case Step.Duplicate _ -> PACKET_DUPLICATION;
+            case Step.Crash(var host) -> crashStepName(host.role());
+            case Step.Tick _ -> TICK;
+            case Step.Environmental _ -> STUTTERING;
+        };
+    }
+
+    /// Returns a sentence for each kind of fault that the setup allows for some bounds.
+    public static List<String> describeFaults(TransitionSystem system) {
+        var faults = system.layout().faults();
+        var conditionsByFault = new LinkedHashMap<String, Term>();
+        for (var role : system.layout().roles()) {
+            conditionsByFault.put(
+                    "Each "
+                            + Role.nameOf(role.stateClass())
+                            + " may crash, and restart in a state that its crash function returns,",
+                    faults.allowsCrashesOf(role.stateClass()));
+        }
+        conditionsByFault.put("Packets may be dropped", faults.allowsDrops());
+        conditionsByFault.put("Packets may be duplicated", faults.allowsDuplicates());
+        conditionsByFault.put("The network may be partitioned", faults.allowsPartitions());
+        return conditionsByFault.entrySet().stream()
+                .filter(fault -> !fault.getValue().isFalse())
+                .map(fault ->
+                        fault.getKey()
+                                + " any number of times"
+                                + (fault.getValue().isTrue() ? "." : ", unless the budget is 0."))
+                .toList();
+    }
+
+    /// Returns the successor function of each step that some bounds allow, by name.
+    static Map<String, Function<SymbolicState, SymbolicCollection>> of(TransitionSystem system) {
+        var network = system.layout().network();
+        var faults = system.layout().faults();
+        var stepsByName = new LinkedHashMap<String, Function<SymbolicState, SymbolicCollection>>();
+        var allowsLoss =
+                Terms.or(
+                        Terms.truth(network.loses()),
+                        faults.allowsDrops(),
+                        faults.allowsPartitions());
+        if (network.consumes() && !allowsLoss.isFalse()) {
+            stepsByName.put(
+                    PACKET_LOSS,
+                    state ->
+                            packetsIf(allowsLoss, system, state)
+                                    .map(packet ->
+                                            transfer(state, packet, SymbolicCollection.EMPTY)));
+        }
+        if (network.consumes() && !faults.allowsDuplicates().isFalse()) {
+            stepsByName.put(
+                    PACKET_DUPLICATION,
+                    state ->
+                            packetsIf(faults.allowsDuplicates(), system, state)
+                                    .map(packet ->
+                                            transfer(
+                                                    state,
+                                                    Marker.UNDEFINED,
+                                                    SymbolicCollection.of(packet))));
+        }
+        for (var role : system.layout().roles()) {
+            if (!faults.allowsCrashesOf(role.stateClass()).isFalse()) {
+                stepsByName.put(
+                        crashStepName(Role.nameOf(role.stateClass())),
+                        state ->
+                                faults.crashesOf(role.stateClass()).stream()
+                                        .map(crashes -> crashSuccessors(state, role, crashes))
+                                        .reduce(SymbolicCollection::concat)
+                                        .orElseThrow());
+            }
+        }
+        if (system.layout().clocks().isPresent()) {
+            stepsByName.put(TICK, state -> tickSuccessors(system.layout(), state));
+        }
+        return stepsByName;
+    }
+
+    private static SymbolicCollection tickSuccessors(Layout layout, SymbolicState state) {
+        var clocks = state.clocks();
+        var successors = SymbolicCollection.EMPTY;
+        for (var role : layout.roles()) {
+            var ticking = role.hosts().filter(host -> clocks.canTick(layout, role, host));
+            successors =
+                    successors.concat(
+                            ticking.map(
+                                    it -> state.withClocks(clocks.afterTick(role, it)).asValue()));
+        }
+        return successors;
+    }
+
+    private static SymbolicCollection packetsIf(
+            Term condition, TransitionSystem system, SymbolicState state) {
+        return system.packets(state, Message.class).filter(_ -> condition);
+    }
+
+    private static Value transfer(
+            SymbolicState state, Value removedPacket, SymbolicCollection addedPackets) {
+        return state.withNetwork(state.network().after(removedPacket, addedPackets)).asValue();
+    }
+
+    private static SymbolicCollection crashSuccessors(
+            SymbolicState state, Role role, RoleCrashes crashes) {
+        return state.hostsOf(role)
+                .filter(_ -> crashes.isAllowed())
+                .flatMap(host -> {
+                    var newStates = crashes.statesAfterCrash().call(host.field(1)).elements();
+                    Failures.failIf(newStates.isEmpty());
+                    return newStates.map(newState ->
+                            state.withHostState(
+                                            role,
+                                            Role.indexOf(host.field(0)),
+                                            host.field(1),
+                                            newState)
+                                    .asValue());
+                });
+    }
+}

@@ -1,5 +1,0 @@
-/// Suggests how to reduce a model's state space, ranked by effect. See [StateSpaceSizeReport].
-@NullMarked
-package dev.ironwright.invariants.advice;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// Parses and validates the search options shared by the command line, the workbench and
-/// checkpoints. See [SearchOptions].
-@NullMarked
-package dev.ironwright.invariants.options;
-
-import org.jspecify.annotations.NullMarked;

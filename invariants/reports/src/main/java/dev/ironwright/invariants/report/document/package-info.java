@@ -1,6 +1,0 @@
-/// Reports that are independent of their display. A [ReportDocument] consists of
-/// [DocumentBlock]s, which the terminal prints and the window turns into controls.
-@NullMarked
-package dev.ironwright.invariants.report.document;
-
-import org.jspecify.annotations.NullMarked;

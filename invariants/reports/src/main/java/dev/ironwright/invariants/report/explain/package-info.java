@@ -1,5 +1,0 @@
-/// Explains a step or a claim by evaluating it again in an instrumented copy of the model.
-@NullMarked
-package dev.ironwright.invariants.report.explain;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-package dev.ironwright.invariants.report.flow;
-
-/// A line of the model's source.
-///
-/// @param fileName the file's name without its folders
-public record SourceLine(String fileName, int number) {}

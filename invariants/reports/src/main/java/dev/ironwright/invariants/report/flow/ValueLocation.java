@@ -1,4 +1,0 @@
-package dev.ironwright.invariants.report.flow;
-
-/// A value in one state of a trace.
-public record ValueLocation(int stateIndex, ValuePath path) {}

@@ -1,5 +1,0 @@
-/// Summarizes a trace as its key steps, grouped by view. [TraceOverview] is the entry point.
-@NullMarked
-package dev.ironwright.invariants.report.overview;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,93 @@
+package dev.ironwright.reports.explain;
+
+import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.protocols.Temporal;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+
+/// Explains the steps and claims of a model's traces. The search never runs any of this code.
+///
+/// There is an explanation only if the instrumented copy has the same outcome as the real
+/// model. The first request compiles that copy, so call from a background thread. This class is
+/// thread-safe.
+public final class Explainer {
+    private final Sources sources;
+    private final ChangedLines changes;
+    private final TimedRequests<ProbedCode> requests;
+    private final FutureTask<ProbedModel> loading;
+
+    /// @param failureListener receives each exception that prevents an explanation
+    public Explainer(Loaded loaded, Consumer<Throwable> failureListener) {
+        this(loaded, ChangedLines.NONE, failureListener);
+    }
+
+    private Explainer(Loaded loaded, ChangedLines changes, Consumer<Throwable> failureListener) {
+        this.changes = changes;
+        sources = loaded.sources();
+        requests =
+                new TimedRequests<>(
+                        () -> ProbedModel.compile(loaded.model(), sources.files()),
+                        failureListener);
+        loading = new FutureTask<>(() -> new ProbedModel(loaded.model(), requests.compiled()));
+    }
+
+    /// Returns an explainer at once. Keep it for all requests about the model.
+    public static Explainer of(Loaded loaded) {
+        return of(loaded, ChangedLines.NONE);
+    }
+
+    /// Returns an explainer that also shows the changed helpers that make no decision.
+    public static Explainer of(Loaded loaded, ChangedLines changes) {
+        return new Explainer(loaded, changes, _ -> {});
+    }
+
+    /// Explains the step that leads to a state. Steps of the environment have no explanation.
+    public Optional<Explanation> explainStep(Instance instance, Trace trace, int stateIndex) {
+        if (trace.transitions().get(stateIndex - 1).step() instanceof Step.Environmental) {
+            return Optional.empty();
+        }
+        return attempt(() ->
+                explain(CopiedCall.ofStep(probedModel().copy(), instance, trace, stateIndex)));
+    }
+
+    /// Explains why the end of a trace violates a safety claim, or reaches a goal. For a
+    /// refinement or a history, it explains the value that the model passes to the checker.
+    public Optional<Explanation> explainClaim(Instance instance, Trace trace, String claimName) {
+        if (instance.model().claim(claimName).filter(it -> !it.is(Temporal.class)).isEmpty()) {
+            return Optional.empty();
+        }
+        return attempt(() ->
+                explain(CopiedCall.ofClaim(probedModel().copy(), instance, trace, claimName)));
+    }
+
+    private Optional<Explanation> explain(Optional<CopiedCall> call) throws Exception {
+        if (call.isEmpty()) {
+            return Optional.empty();
+        }
+        var run = probedModel().run(call.get(), changes);
+        call.get().verify(run.result());
+        var code = requests.compiled();
+        var type = call.get().declaration();
+        return sources.locate(type)
+                .filter(_ -> !run.calls().isEmpty())
+                .map(span -> code.describe(run, type.getSimpleName(), span));
+    }
+
+    private ProbedModel probedModel() throws ExecutionException, InterruptedException {
+        loading.run();
+        return loading.get();
+    }
+
+    /// Runs the work within the time limit. A failure only means that there is no explanation.
+    private Optional<Explanation> attempt(Callable<Optional<Explanation>> work) {
+        return requests.attempt(() -> sources.files().isEmpty() ? Optional.empty() : work.call());
+    }
+}

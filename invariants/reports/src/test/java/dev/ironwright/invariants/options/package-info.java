@@ -1,4 +1,0 @@
-@NullMarked
-package dev.ironwright.invariants.options;
-
-import org.jspecify.annotations.NullMarked;

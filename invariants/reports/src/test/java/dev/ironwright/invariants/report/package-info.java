@@ -1,4 +1,0 @@
-@NullMarked
-package dev.ironwright.invariants.report;
-
-import org.jspecify.annotations.NullMarked;

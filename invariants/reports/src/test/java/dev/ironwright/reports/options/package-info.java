@@ -1,0 +1,4 @@
+@NullMarked
+package dev.ironwright.reports.options;
+
+import org.jspecify.annotations.NullMarked;

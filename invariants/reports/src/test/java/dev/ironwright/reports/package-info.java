@@ -1,0 +1,4 @@
+@NullMarked
+package dev.ironwright.reports;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Automatic grading of student submissions, and packaging of course exercises (labs).
-@NullMarked
-package dev.ironwright.launcher.grading;
-
-import org.jspecify.annotations.NullMarked;
