@@ -93,7 +93,7 @@
     <spark.version>4.3.0</spark.version>
     <xtext.version>2.42.0</xtext.version>
 
-    <!-- The tags of the slower tiers: see docs/contributing.md. -->
+    <!-- The tags of the slower tiers: see docs/internals/contributing.md. -->
     <tests.excluded>integration,long,stress</tests.excluded>
     <!-- If not empty, only tests with these tags run. -->
     <tests.included />

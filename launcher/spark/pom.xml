@@ -16,7 +16,7 @@
   <description>Explores on Apache Spark; built with -Pcluster alone, since it fetches 222 MB</description>
 
   <properties>
-    <!-- For checkouts: it is released as a package, see docs/spark.md. -->
+    <!-- For checkouts: it is released as a package, see docs/large-models.md. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Follows the tutorial in `docs/contracts.md`.
+/// Follows the tutorial in `docs/advanced-proofs.md`.
 @Tag("integration")
 class ContractsPageTest {
     private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\\R(.*?)```");
@@ -30,7 +30,7 @@ class ContractsPageTest {
 
     private static String block(int index) throws IOException {
         return JAVA_BLOCK
-                .matcher(Files.readString(Path.of("../docs/contracts.md")))
+                .matcher(Files.readString(Path.of("../docs/advanced-proofs.md")))
                 .results()
                 .toList()
                 .get(index)

@@ -36,7 +36,7 @@ class DriverTemplateTest {
     void driverIsShortAndMatchesTheManual() throws IOException {
         var driver = Files.readString(project.resolve("src/test/java/protocol/ServerDriver.java"));
         assertTrue(driver.lines().count() < 60, driver);
-        assertTrue(Files.readString(Path.of("../docs/existing-code.md")).contains(driver), driver);
+        assertTrue(Files.readString(Path.of("../docs/testing.md")).contains(driver), driver);
     }
 
     @Test

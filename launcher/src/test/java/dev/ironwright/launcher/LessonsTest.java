@@ -83,7 +83,7 @@ class LessonsTest {
     @Tag("long")
     @Test
     void commandsOfTheByzantineGuideGiveTheDocumentedResults() throws IOException {
-        runLessonCommands(Path.of("docs/byzantine.md"), _ -> true);
+        runLessonCommands(Path.of("docs/stronger-claims.md"), _ -> true);
     }
 
     private void runLessonCommands(Path page, Predicate<String> wanted) throws IOException {

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/// Checks the rules for the manual that `docs/contributing.md` states.
+/// Checks the rules for the manual that `docs/internals/contributing.md` states.
 class ManualRulesTest {
     private static final Path DOCS = Path.of("../docs");
     private static final int MAX_GUIDE_WORDS = 1200;

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Follows the tutorials in `docs/proofs.md` and `docs/liveness-proofs.md`.
+/// Follows the tutorials in `docs/proofs.md` and `docs/liveness.md`.
 class ProofsPageTest {
 
     private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\\R(.*?)```");
@@ -56,7 +56,7 @@ class ProofsPageTest {
     @Tag("integration")
     @Test
     void livenessTutorialLeadsFromALassoToAProof() throws IOException {
-        var page = Files.readString(Path.of("../docs/liveness-proofs.md"));
+        var page = Files.readString(Path.of("../docs/liveness.md"));
         var blocks = JAVA_BLOCK.matcher(page).results().map(block -> block.group(1)).toList();
         var file = Files.writeString(folder.resolve("Ring.java"), blocks.get(0));
         assertTrue(Run.of("liveness", file.toString()).verdict().startsWith("Not live"));
@@ -77,7 +77,7 @@ class ProofsPageTest {
     @Tag("integration")
     @Test
     void multiPaxosExampleIsTheSampleAndItsOutline() throws IOException {
-        var page = Files.readString(Path.of("../docs/liveness-proofs.md"));
+        var page = Files.readString(Path.of("../docs/liveness.md"));
         var section =
                 page.substring(
                         page.indexOf("## Multi-Paxos"), page.indexOf("## When a proof fails"));

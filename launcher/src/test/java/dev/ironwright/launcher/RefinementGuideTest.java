@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Follows `docs/refinement.md`.
+/// Follows `docs/stronger-claims.md`.
 class RefinementGuideTest {
     @TempDir private Path folder;
 

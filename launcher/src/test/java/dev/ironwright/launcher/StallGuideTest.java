@@ -16,10 +16,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Follows `docs/stalls.md`.
+/// Follows `docs/liveness.md`.
 @Tag("integration")
 class StallGuideTest {
-    private static final Path GUIDE = Path.of("../docs/stalls.md");
+    private static final Path GUIDE = Path.of("../docs/liveness.md");
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\R(.*?)^```");
     private static final Pattern FIX = Pattern.compile("change `([^`]+)` to `([^`]+)`");
 

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 class LanguageGuideTest {
 
     private static final String GUIDE =
-            read(Path.of("../docs/language.md")) + read(Path.of("../docs/language-advanced.md"));
+            read(Path.of("../docs/language.md")) + read(Path.of("../docs/language.md"));
     private static final Pattern FENCED = Pattern.compile("```(java)?\n(.*?)```", Pattern.DOTALL);
 
     @ParameterizedTest

@@ -88,7 +88,7 @@ class DocsTest {
         var trace = JsonParser.parseString(Files.readString(traceFile)).getAsJsonObject();
         var variables = trace.getAsJsonArray("vars");
         assertTrue(variables.contains(new JsonPrimitive("environment")));
-        var reference = Files.readString(ROOT.resolve("docs/formats.md"));
+        var reference = Files.readString(ROOT.resolve("docs/reference.md"));
         for (var variable : variables) {
             var tableRow = "(?m)^\\| [^|\\n]*`%s`[^|\\n]* \\|".formatted(variable.getAsString());
             assertTrue(Pattern.compile(tableRow).matcher(reference).find(), variable::toString);
@@ -97,7 +97,7 @@ class DocsTest {
 
     @Test
     void documentedCiWorkflowUploadsSarifEvenIfTheCheckFails() throws IOException {
-        var page = Files.readString(ROOT.resolve("docs/build.md"));
+        var page = Files.readString(ROOT.resolve("docs/testing.md"));
         assertTrue(Pattern.compile("upload-sarif@\\w+\\s+if: always").matcher(page).find());
     }
 

@@ -28,7 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Follows `docs/changing-a-model.md`, with the application and each client in its own process.
+/// Follows `docs/operations.md`, with the application and each client in its own process.
 @Tag("integration")
 class ChangingAModelGuideTest {
 
@@ -49,7 +49,7 @@ class ChangingAModelGuideTest {
     void applicationKeepsItsDataAndItsClients() throws IOException {
         guide =
                 Files.readString(
-                        Path.of(System.getProperty("tests.root"), "docs/changing-a-model.md"));
+                        Path.of(System.getProperty("tests.root"), "docs/operations.md"));
         assertTimeoutPreemptively(Duration.ofMinutes(10), this::followTheGuide);
     }
 

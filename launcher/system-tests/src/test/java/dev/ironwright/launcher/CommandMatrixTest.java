@@ -39,7 +39,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Runs every command that takes a model on every model of the [ModelCorpus]. A command must give
-/// a result, or a rejection that the table in `docs/limits.md` lists for it.
+/// a result, or a rejection that the table in `docs/guarantees.md` lists for it.
 ///
 /// `-Dtests.only=REGEX` selects models by name, and `-Dtests.commands=REGEX` selects commands.
 class CommandMatrixTest {
@@ -192,7 +192,7 @@ class CommandMatrixTest {
     }
 
     private static List<Rejection> documentedRejections() throws IOException {
-        return Files.readAllLines(ModelCorpus.ROOT.resolve("docs/limits.md")).stream()
+        return Files.readAllLines(ModelCorpus.ROOT.resolve("docs/guarantees.md")).stream()
                 .dropWhile(line -> !line.equals("## Rejected models"))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("## "))

@@ -26,7 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.regex.Pattern;
 
-/// Follows `docs/embedding.md`, and runs its application as three processes.
+/// Follows `docs/applications.md`, and runs its application as three processes.
 @Tag("integration")
 class EmbeddingGuideTest {
 
@@ -86,7 +86,7 @@ class EmbeddingGuideTest {
     }
 
     private static String application() throws IOException {
-        var guide = Files.readString(ROOT.resolve("docs/embedding.md"));
+        var guide = Files.readString(ROOT.resolve("docs/applications.md"));
         int start = guide.indexOf("package tickets;");
         return guide.substring(start, guide.indexOf("```", start));
     }
@@ -95,7 +95,7 @@ class EmbeddingGuideTest {
     void guideQuotesTheModel() throws IOException {
         var sources = Files.readString(MODEL) + Files.readString(GrowingStateTest.STOCK);
         var model = sources.replaceAll("\\s+", " ");
-        var guide = Files.readString(ROOT.resolve("docs/embedding.md"));
+        var guide = Files.readString(ROOT.resolve("docs/applications.md"));
         var quotes = Pattern.compile("(?s)```java\n(?!package)(.*?)```").matcher(guide).results();
         var lines = quotes.flatMap(quote -> quote.group(1).lines()).toList();
         assertTrue(lines.size() > 5, lines::toString);

@@ -25,7 +25,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/// Follows `docs/failover.md`, and runs the exported sources as real processes.
+/// Follows `docs/exporting.md`, and runs the exported sources as real processes.
 @Tag("integration")
 class FailoverTutorialTest {
 
@@ -37,7 +37,7 @@ class FailoverTutorialTest {
     /// Returns the model with the line that the tutorial corrects.
     static String correctedSource() throws IOException {
         var correction =
-                Files.readAllLines(ROOT.resolve("docs/failover.md")).stream()
+                Files.readAllLines(ROOT.resolve("docs/exporting.md")).stream()
                         .filter(line -> line.startsWith("if (term"))
                         .findFirst()
                         .orElseThrow();

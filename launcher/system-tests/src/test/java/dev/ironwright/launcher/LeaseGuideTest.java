@@ -25,9 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// Follows `docs/leases.md`, and runs the exported sources as real processes.
+/// Follows `docs/advanced-proofs.md`, and runs the exported sources as real processes.
 class LeaseGuideTest {
-    private static final Path GUIDE = Path.of(System.getProperty("tests.root"), "docs/leases.md");
+    private static final Path GUIDE = Path.of(System.getProperty("tests.root"), "docs/advanced-proofs.md");
     private static final String MODEL = "AskedLease.java";
     private static final String PROJECT = "asked-lease";
     private static final Pattern EDIT =

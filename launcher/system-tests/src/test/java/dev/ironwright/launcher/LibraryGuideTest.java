@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 
 import javax.tools.ToolProvider;
 
-/// Follows `docs/library.md` with real processes.
+/// Follows `docs/applications.md` with real processes.
 @Tag("integration")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "has no SIGTERM")
 class LibraryGuideTest {

@@ -21,7 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Predicate;
 
-/// Follows `docs/failover.md` in the window, and takes its screenshots.
+/// Follows `docs/exporting.md` in the window, and takes its screenshots.
 class FailoverWindowTest {
 
     private static final Path MODEL =

@@ -112,7 +112,7 @@ public final class ClusterProcess {
         if (checkoutRoot.isEmpty()) {
             throw CommandFailure.usageError(
                     "--cluster requires Apache Spark, which is not on the class path",
-                    "Use a package or a checkout: see docs/spark.md.");
+                    "Use a package or a checkout: see docs/large-models.md.");
         }
         buildSparkModule(checkoutRoot.get());
         return checkoutRoot.get().resolve(SPARK_HOME);

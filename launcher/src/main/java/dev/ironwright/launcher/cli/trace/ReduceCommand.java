@@ -101,7 +101,7 @@ public final class ReduceCommand implements Command {
             return EventLogJson.read(logText);
         } catch (EventLogJson.InvalidEventException e) {
             throw CommandFailure.usageError(
-                    String.valueOf(e.getMessage()), "See docs/formats.md for the log format.");
+                    String.valueOf(e.getMessage()), "See docs/reference.md for the log format.");
         }
     }
 

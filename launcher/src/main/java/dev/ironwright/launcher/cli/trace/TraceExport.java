@@ -215,7 +215,7 @@ record TraceExport(
                                         "no client history is recorded by the model "
                                                 + instance.model().name(),
                                         "Record a History in a Ghost; see"
-                                                + " docs/language-advanced.md."));
+                                                + " docs/language.md."));
         return FileFormats.HISTORY_FORMATS
                 .findForFile(file.path())
                 .orElseThrow()
@@ -232,7 +232,7 @@ record TraceExport(
             throw CommandFailure.usageError(
                     "no state picture is defined by the model " + instance.model().name(),
                     "Add `record …(At<…> host) implements Picture`; see"
-                            + " docs/language-advanced.md.");
+                            + " docs/language.md.");
         }
         // As in the window, the picture depends on the other states of the trace.
         var diagram =
