@@ -1,7 +1,6 @@
 package dev.ironwright.launcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Tag;
@@ -42,21 +41,31 @@ class ForgottenIdTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"check", "prove", "simulate"})
-    void mismatchInAClaimIsAnErrorOfTheModel(String command) throws IOException {
+    void mismatchInAClaimPutsTheVerdictInDoubt(String command) throws IOException {
         var run = Run.of(command, write(MODEL));
         var text = (run.out() + run.err()).replaceAll("\\s+", " ");
-        assertEquals(150, run.exit(), text);
+        assertEquals(78, run.exit(), text);
         assertTrue(text.contains("Club.java:16") && text.contains("Add .id() to the host"), text);
     }
 
     @Test
-    void mismatchInAnActionPreventsAnExport() throws IOException {
+    void mismatchInAnActionPutsAnExportInDoubt() throws IOException {
         var model =
                 MODEL.replace("contains(member)", "contains(member.id())")
                         .replace("return to(", "return !at.self().equals(at) ? to(self) : to(");
         var run = Run.of("generate", write(model), "--out", folder + "/out");
-        assertEquals(150, run.exit(), run.out() + run.err());
-        assertFalse(Files.exists(folder.resolve("out")));
+        assertEquals(78, run.exit(), run.out() + run.err());
+    }
+
+    @Test
+    void storedScenarioOfTheModelStillReplays() throws IOException {
+        var _ = write(MODEL);
+        var scenario =
+                Files.writeString(
+                        folder.resolve("a.scenario"),
+                        "enrol\n\nmodel: Club.java\n\nmember0: Enrol\n");
+        var run = Run.of("scenario", scenario.toString());
+        assertEquals(0, run.exit(), run.out() + run.err());
     }
 
     private String write(String model) throws IOException {

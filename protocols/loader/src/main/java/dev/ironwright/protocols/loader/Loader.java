@@ -349,9 +349,9 @@ public final class Loader {
                                     .anyMatch(it -> it.getName().equals(error.site().type()));
             if (!isOwnCode && !scanResult.code().mayUse(error.site())) {
                 warnings.add(Warning.remark(mismatch.diagnostic()));
-            } else if (mismatch.isCertain()) {
-                errors.add(error);
             } else {
+                // An error would keep the model's stored scenarios and checkpoints from opening.
+
                 warnings.add(new Warning(Warning.Kind.SUSPECT_COMPARISON, mismatch.diagnostic()));
             }
         }

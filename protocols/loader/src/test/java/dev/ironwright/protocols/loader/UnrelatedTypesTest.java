@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.ironwright.protocols.loader.internal.source.Warning;
+
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -45,7 +47,7 @@ class UnrelatedTypesTest {
                 ids.contains(host.state())
                 has(ids, host)
                 lacks(hosts, id)
-                new Small(1).equals(id) // suspect
+                new Small(1).equals(id)
                 id.equals(host)
                 Objects.equals(host, id)
                 leader.equals(id)
@@ -111,20 +113,23 @@ class UnrelatedTypesTest {
     }
 
     @Test
-    void forgottenIdIsAnErrorInAModelAndInAWatch() {
+    void forgottenIdIsSuspectInAModelAndAnErrorInAWatch() {
         var claim =
                 """
                 record Unknown(At<Host> host) implements Invariant {
                     public boolean holds() { return !HostId.all(Host.class, 2).contains(host); }
                 }
                 """;
-        var mistake = ModelText.mistakesIn(ModelText.with(IMPORTS, claim)).getFirst();
+        var warning =
+                Loader.compile(List.of(ModelText.with(IMPORTS, claim)))
+                        .sources()
+                        .warnings()
+                        .getFirst();
+        assertEquals(Warning.Kind.SUSPECT_COMPARISON, warning.kind());
         assertEquals(
                 "contains compares HostId with the unrelated type At<Host>, so it never finds a"
-                        + " match",
-                mistake.what());
-        assertEquals("Add .id() to the host.", mistake.usualCause());
-        assertEquals("toys.Toy$Unknown", mistake.site().type());
+                        + " match. Add .id() to the host.",
+                warning.diagnostic().message());
 
         var model = Loader.compile(List.of(ModelText.with(IMPORTS, "")));
         var watch = "HostId.all(Host.class, 2).contains(host0)";
@@ -147,9 +152,7 @@ class UnrelatedTypesTest {
                                 "EXPRESSIONS", expressions.lines().collect(joining("\n,\n"))));
         var lines = file.text().lines().toList();
         return Compilation.compile(List.of(file), List.of()).mismatches().stream()
-                .map(it ->
-                        lines.get(it.error().site().line() - 1).replace(" // suspect", "")
-                                + (it.isCertain() ? "" : " // suspect"))
+                .map(it -> lines.get(it.error().site().line() - 1))
                 .toList();
     }
 }

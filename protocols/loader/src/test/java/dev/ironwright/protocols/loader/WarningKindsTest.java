@@ -58,6 +58,10 @@ class WarningKindsTest {
                 .toList();
     }
 
+    private static void assertSuspectsAComparison(Loaded model) {
+        assertEquals(List.of(Warning.Kind.SUSPECT_COMPARISON), doubtfulKinds(model));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "new util.Util().pure(), false",
@@ -73,13 +77,10 @@ class WarningKindsTest {
     }
 
     @Test
-    void mismatchInAHelperThatTheModelCallsIsAnError() throws IOException {
+    void mismatchInAHelperThatTheModelCallsIsADoubt() throws IOException {
         write("util/Util.java", HELPER);
-        var error =
-                assertThrows(
-                        MistakeException.class,
-                        () -> load("boolean has() { return util.Util.has(java.util.Set.of()); }"));
-        assertEquals("has", error.mistake().site().member());
+        assertSuspectsAComparison(
+                load("boolean has() { return util.Util.has(java.util.Set.of()); }"));
     }
 
     @ParameterizedTest
@@ -111,7 +112,7 @@ class WarningKindsTest {
     }
 
     @Test
-    void mismatchInAJarWithSourcesIsAnError() throws IOException {
+    void mismatchInAJarWithSourcesIsADoubt() throws IOException {
         var source = ModelText.with("", "boolean is(At<Host> a) { return a.id().equals(a); }");
         var jar = folder.resolve("toy.jar");
         try (var out = new JarOutputStream(Files.newOutputStream(jar))) {
@@ -123,12 +124,11 @@ class WarningKindsTest {
             out.putNextEntry(new JarEntry("toys/Toy.java"));
             out.write(source.text().getBytes(java.nio.charset.StandardCharsets.UTF_8));
         }
-        var error = assertThrows(MistakeException.class, () -> Loader.load(jar.toString()));
-        assertEquals("is", error.mistake().site().member());
+        assertSuspectsAComparison(Loader.load(jar.toString()));
     }
 
     @Test
-    void mismatchRejectsOnlyTheNestedProtocolThatHasIt() throws Exception {
+    void mismatchConcernsOnlyTheNestedProtocolThatHasIt() throws Exception {
         var test =
                 new SourceFile(
                         "ToyTest.java",
@@ -158,8 +158,7 @@ class WarningKindsTest {
                 new URLClassLoader(
                         new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
             var faulty = new ProtocolClass(loader.loadClass("toys.ToyTest$Faulty"));
-            var error = assertThrows(MistakeException.class, () -> faulty.load(Optional.empty()));
-            assertEquals("is", error.mistake().site().member());
+            assertSuspectsAComparison(faulty.load(Optional.empty()));
             var sound = new ProtocolClass(loader.loadClass("toys.ToyTest$Sound"));
             assertEquals(List.of(), sound.load(Optional.empty()).warnings());
         }

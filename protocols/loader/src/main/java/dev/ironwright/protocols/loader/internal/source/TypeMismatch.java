@@ -6,5 +6,5 @@ import dev.ironwright.protocols.model.Mistake;
 /// A comparison or look-up between unrelated types.
 ///
 /// @param offset the position in the file's text
-/// @param isCertain false if a hand-written `equals` or a library's helper might still match
-public record TypeMismatch(Mistake error, Diagnostic diagnostic, long offset, boolean isCertain) {}
+
+public record TypeMismatch(Mistake error, Diagnostic diagnostic, long offset) {}

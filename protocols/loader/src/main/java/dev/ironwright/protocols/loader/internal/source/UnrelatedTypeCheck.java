@@ -70,10 +70,8 @@ final class UnrelatedTypeCheck extends TreePathScanner<@Nullable Void, @Nullable
     List<TypeMismatch> mismatches() {
         var all = new ArrayList<>(mismatches);
         mismatchesByPredicate.forEach((predicate, call) -> {
-            var isComparing = isComparingByPredicate.get(predicate);
-            if (isComparing == null) {
-                all.add(new TypeMismatch(call.error(), call.diagnostic(), call.offset(), false));
-            } else if (isComparing) {
+            // A predicate without source is assumed to compare its arguments.
+            if (isComparingByPredicate.getOrDefault(predicate, true)) {
                 all.add(call);
             }
         });
@@ -241,9 +239,7 @@ final class UnrelatedTypeCheck extends TreePathScanner<@Nullable Void, @Nullable
         if (!overlap.areUnrelated(left, right)) {
             return Optional.empty();
         }
-        boolean leftHasOwnEquals = overlap.hasHandWrittenEquals(left);
-        boolean rightHasOwnEquals = overlap.hasHandWrittenEquals(right);
-        if (leftHasOwnEquals && rightHasOwnEquals) {
+        if (overlap.hasHandWrittenEquals(left) && overlap.hasHandWrittenEquals(right)) {
             // Two classes can agree on a symmetric equality, as the JDK's lists do.
             return Optional.empty();
         }
@@ -272,8 +268,7 @@ final class UnrelatedTypeCheck extends TreePathScanner<@Nullable Void, @Nullable
                                 0,
                                 problem + ". " + remedy,
                                 ""),
-                        offset,
-                        !leftHasOwnEquals && !rightHasOwnEquals));
+                        offset));
     }
 
     private Mistake.Site siteAt(int line) {
