@@ -18,8 +18,6 @@
   <properties>
     <!-- The other files that the tests read; see config/test-inputs. -->
     <tests.inputs>course samples</tests.inputs>
-    <!-- People copy these files, so their deprecated forwarders have no annotations for tools. -->
-    <lint.module>-Xep:InlineMeSuggester:OFF</lint.module>
     <integration.jvm>${optimizing.jvm}</integration.jvm>
   </properties>
 

@@ -35,7 +35,11 @@ class CompileCommandsTest {
         int separator = pattern.indexOf("::");
         var method = pattern.substring(separator + 2);
         try {
-            var type = ApiSignatures.load(pattern.substring(0, separator));
+            var type =
+                    Class.forName(
+                            pattern.substring(0, separator),
+                            false,
+                            CompileCommandsTest.class.getClassLoader());
             return method.equals("*")
                     || method.equals("<init>")
                     || Arrays.stream(type.getDeclaredMethods())

@@ -33,16 +33,6 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
         public List<Integer> writeIds() {
             return range(1, writes);
         }
-
-        @Deprecated
-        public List<Integer> places() {
-            return serverIndexes();
-        }
-
-        @Deprecated
-        public List<Integer> requests() {
-            return writeIds();
-        }
     }
 
     /// A server in the chain. A crash erases its state.

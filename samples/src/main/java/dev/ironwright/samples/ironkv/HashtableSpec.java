@@ -31,11 +31,6 @@ public final class HashtableSpec implements Specification<HashtableSpec.Bounds> 
         public List<Optional<Integer>> writableValues() {
             return prepend(Optional.empty(), map(values, Optional::of));
         }
-
-        @Deprecated
-        public List<Optional<Integer>> settings() {
-            return writableValues();
-        }
     }
 
     /// The abstract hash table, with all executed requests and their replies.

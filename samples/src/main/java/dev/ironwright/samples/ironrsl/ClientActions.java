@@ -33,10 +33,5 @@ public interface ClientActions {
             if (self.answered().contains(seqno)) return skip("already has this reply");
             return to(self.receiveReply(seqno));
         }
-
-        @Deprecated
-        public ReceiveReply(Bounds bounds) {
-            this();
-        }
     }
 }

@@ -26,11 +26,6 @@ public interface MessageHandlers {
             var reply = self.executor().app().replyToRetry(retry, cachedReply.get());
             return to(self).send(reply.client(), new MessageReply(reply.seqno(), reply.reply()));
         }
-
-        @Deprecated
-        public ReplyFromCache(IronRsl.Bounds bounds) {
-            this(bounds.parameters());
-        }
     }
 
     /// A replica records a client request, and queues it if it is the leader.
@@ -59,11 +54,6 @@ public interface MessageHandlers {
             if (!wasQueued && next.equals(before)) return skip("already has this request");
             return to(self.with(Replica::proposer, next));
         }
-
-        @Deprecated
-        public ProcessRequest(IronRsl.Bounds bounds) {
-            this(bounds.parameters());
-        }
     }
 
     /// Phase 1b: an acceptor promises a ballot that is higher than any it has promised.
@@ -85,11 +75,6 @@ public interface MessageHandlers {
             long point = acceptor.logTruncationPoint();
             return to(self.with(Replica::acceptor, acceptor.withPromise(bal)))
                     .send(in.source(), new Message1b(bal, point, acceptor.votes()));
-        }
-
-        @Deprecated
-        public Process1a(IronRsl.Bounds bounds) {
-            this(bounds.parameters());
         }
     }
 
@@ -118,11 +103,6 @@ public interface MessageHandlers {
                     self.with(Replica::proposer, proposer.process1b(in.source(), promise))
                             .with(Replica::acceptor, acceptor));
         }
-
-        @Deprecated
-        public Process1b(IronRsl.Bounds bounds) {
-            this(bounds.parameters());
-        }
     }
 
     /// A replica requests a state transfer if it is behind the new leader's truncation point.
@@ -141,11 +121,6 @@ public interface MessageHandlers {
             if (!c.isReplica(in.source())) return skip("the sender is not a replica");
             if (point <= self.executor().opsComplete()) return skip("needs no state transfer");
             return to(self).broadcast(c.replicas(), new AppStateRequest(in.message().bal(), point));
-        }
-
-        @Deprecated
-        public ProcessStartingPhase2(IronRsl.Bounds bounds) {
-            this(bounds.parameters());
         }
     }
 
@@ -171,11 +146,6 @@ public interface MessageHandlers {
             var acceptor = self.acceptor().castVote(proposal, parameters.maxLogLength());
             return to(self.with(Replica::acceptor, acceptor)).broadcast(c.replicas(), vote);
         }
-
-        @Deprecated
-        public Process2a(IronRsl.Bounds bounds) {
-            this(bounds.parameters());
-        }
     }
 
     /// A learner records a vote.
@@ -197,11 +167,6 @@ public interface MessageHandlers {
             if (vote.bal().isBefore(learner.maxBallotSeen())) return skip("the ballot is stale");
             if (learner.hasVote(in.source(), vote)) return skip("already has this vote");
             return to(self.with(Replica::learner, learner.process2b(in.source(), vote)));
-        }
-
-        @Deprecated
-        public Process2b(IronRsl.Bounds bounds) {
-            this(bounds.parameters());
         }
     }
 
@@ -231,11 +196,6 @@ public interface MessageHandlers {
                                     executor.opsComplete(),
                                     executor.app()));
         }
-
-        @Deprecated
-        public ProcessAppStateRequest(IronRsl.Bounds bounds) {
-            this(bounds.parameters());
-        }
     }
 
     /// A lagging replica installs a transferred application state.
@@ -255,11 +215,6 @@ public interface MessageHandlers {
             var next = self.installState(in.message());
             if (!parameters.catchesUpQuietly()) return to(next);
             return to(next.withElection(next.election().reflectTransferredState(next.executor())));
-        }
-
-        @Deprecated
-        public ProcessAppStateSupply(IronRsl.Bounds bounds) {
-            this(bounds.parameters());
         }
     }
 
@@ -302,11 +257,6 @@ public interface MessageHandlers {
             if (next.equals(self)) return skip("the heartbeat changes nothing");
             return to(next);
         }
-
-        @Deprecated
-        public ProcessHeartbeat(int clock, IronRsl.Bounds bounds) {
-            this(clock, bounds.parameters());
-        }
     }
 
     /// The scheduler's receive step finds no packet.
@@ -318,11 +268,6 @@ public interface MessageHandlers {
         public Outcome<Replica> step(Replica self, Local at) {
             return parameters.runIfScheduled(
                     PROCESS_PACKET, self, () -> skip("has no packet to process"));
-        }
-
-        @Deprecated
-        public ProcessNoPacket(int packets, IronRsl.Bounds bounds) {
-            this(packets, bounds.parameters());
         }
     }
 }

@@ -25,16 +25,6 @@ public final class RslSpec implements Specification<RslSpec.Bounds> {
         List<RequestBatch> batches() {
             return new Workload(this).batches();
         }
-
-        @Deprecated
-        public Bounds(Application app, int clients, int requests, int batchSize, int remembered) {
-            this(app, clients, requests, batchSize, remembered, 0, true);
-        }
-
-        @Deprecated
-        public Bounds(Application application, int clients, int requests, int maxBatchSize) {
-            this(application, clients, requests, maxBatchSize, 0);
-        }
     }
 
     /// The machine's state, all requests that it has executed, and the replies that it allows.

@@ -41,11 +41,6 @@ public interface SchedulerActions {
             return to(self.with(Replica::proposer, proposer.enterNewView()))
                     .broadcast(c.replicas(), new Message1a(view));
         }
-
-        @Deprecated
-        public MaybeEnterNewViewAndSend1a(IronRsl.Bounds bounds) {
-            this(bounds.parameters());
-        }
     }
 
     /// Action 2: a quorum has promised, and the leader starts to propose.
@@ -66,11 +61,6 @@ public interface SchedulerActions {
                     .broadcast(
                             c.replicas(),
                             new StartingPhase2(proposer.maxBallotISent1a(), truncationPoint));
-        }
-
-        @Deprecated
-        public MaybeEnterPhase2(IronRsl.Bounds bounds) {
-            this(bounds.parameters());
         }
     }
 
@@ -126,11 +116,6 @@ public interface SchedulerActions {
             return to(self.with(Replica::proposer, next))
                     .broadcast(c.replicas(), new Message2a(next.maxBallotISent1a(), opn, batch));
         }
-
-        @Deprecated
-        public MaybeNominateValueAndSend2a(int clock, IronRsl.Bounds bounds) {
-            this(clock, bounds.parameters());
-        }
     }
 
     /// Action 4: a replica truncates its log to the slot that a quorum is known to have
@@ -154,11 +139,6 @@ public interface SchedulerActions {
                     self.with(Replica::acceptor, self.acceptor().truncateLog(opn))
                             .with(Replica::learner, learner));
         }
-
-        @Deprecated
-        public TruncateLogBasedOnCheckpoints(IronRsl.Bounds bounds) {
-            this(bounds.parameters());
-        }
     }
 
     /// Action 5: a quorum has voted for a batch in the next slot, which is hereby decided.
@@ -180,11 +160,6 @@ public interface SchedulerActions {
             var batch = tuple.get().candidateLearnedValue();
             var nextExecutor = executor.recordDecision(batch, self.learner().maxBallotSeen());
             return to(self.with(Replica::executor, nextExecutor));
-        }
-
-        @Deprecated
-        public MaybeMakeDecision(IronRsl.Bounds bounds) {
-            this(bounds.parameters());
         }
     }
 
@@ -225,11 +200,6 @@ public interface SchedulerActions {
             return new Outcome.Move<>(
                     next.with(Replica::executor, executor), replySends, Optional.empty());
         }
-
-        @Deprecated
-        public MaybeExecute(IronRsl.Bounds bounds) {
-            this(bounds.parameters());
-        }
     }
 
     /// Action 7: on a view timeout, a replica suspects the leader if a request is overdue, and
@@ -262,11 +232,6 @@ public interface SchedulerActions {
                             self.withElection(
                                     election.suspectCurrentView(at.index(), clock, parameters)));
         }
-
-        @Deprecated
-        public CheckForViewTimeout(int clock, IronRsl.Bounds bounds) {
-            this(clock, bounds.parameters());
-        }
     }
 
     /// Action 8: a quorum suspects the view, and the replica enters the next one.
@@ -292,11 +257,6 @@ public interface SchedulerActions {
                     self.withElection(
                             election.enterNextView(c.replicas().size(), clock, parameters)));
         }
-
-        @Deprecated
-        public CheckForQuorumOfViewSuspicions(int clock, IronRsl.Bounds bounds) {
-            this(clock, bounds.parameters());
-        }
     }
 
     /// Action 9: a replica broadcasts a heartbeat.
@@ -315,11 +275,6 @@ public interface SchedulerActions {
             long next = parameters.boundedSum(clock, parameters.heartbeatPeriod());
             return to(self.with(Replica::nextHeartbeatTime, next))
                     .broadcast(c.replicas(), self.heartbeat(at.index()));
-        }
-
-        @Deprecated
-        public MaybeSendHeartbeat(int clock, IronRsl.Bounds bounds) {
-            this(clock, bounds.parameters());
         }
     }
 }

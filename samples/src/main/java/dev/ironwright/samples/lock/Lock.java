@@ -42,11 +42,6 @@ public final class Lock implements Protocol<Lock.Bounds> {
         boolean allowsTransfer() {
             return lastEpoch > 1;
         }
-
-        @Deprecated
-        public List<Long> epochsOrNone() {
-            return epochsFromZero();
-        }
     }
 
     /// A host on the ring.

@@ -27,13 +27,7 @@ public final class LockServer implements Protocol<LockServer.Bounds> {
     ///
     /// @param fair whether to assume fairness, and check liveness
     public record Bounds(
-            @Default("3") @Range(min = 1, max = 20) int clients, @Default("false") boolean fair) {
-
-        @Deprecated
-        public Bounds(int clients) {
-            this(clients, false);
-        }
-    }
+            @Default("3") @Range(min = 1, max = 20) int clients, @Default("false") boolean fair) {}
 
     /// The server, which is free while it has the lock itself.
     public record Server(boolean free) {}

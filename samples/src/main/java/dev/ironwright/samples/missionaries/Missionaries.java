@@ -23,11 +23,6 @@ public final class Missionaries implements Protocol<Missionaries.Bounds> {
         public List<Integer> passengerCounts() {
             return range(0, boat);
         }
-
-        @Deprecated
-        public List<Integer> seats() {
-            return passengerCounts();
-        }
     }
 
     /// A bank of the river.

@@ -47,16 +47,6 @@ public final class MultiPaxos
         public boolean canLeaveLogGaps() {
             return lastSlot > 1 && lastBallot > 1;
         }
-
-        @Deprecated
-        public boolean gapsAreFilled() {
-            return canLeaveLogGaps();
-        }
-
-        @Deprecated
-        public boolean leadersAlternate() {
-            return canChangeLeader();
-        }
     }
 
     @Override

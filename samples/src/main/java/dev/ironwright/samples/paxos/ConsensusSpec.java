@@ -30,11 +30,6 @@ public final class ConsensusSpec implements Specification<ConsensusSpec.Bounds> 
         public List<Integer> learnerIndexes() {
             return range(0, learners - 1);
         }
-
-        @Deprecated
-        public List<Integer> numbers() {
-            return learnerIndexes();
-        }
     }
 
     /// The chosen value, and the value that each learner has learned.

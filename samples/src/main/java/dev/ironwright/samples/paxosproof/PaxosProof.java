@@ -7,7 +7,6 @@ import dev.ironwright.protocols.*;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// A small model of single-decree Paxos with an inductive invariant.
 ///
@@ -36,16 +35,6 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
         /// The possible values of an acceptor's promise: a ballot, or 0.
         public List<Integer> promisedBallotRange() {
             return range(0, lastBallot);
-        }
-
-        @Deprecated
-        public List<Integer> promises() {
-            return promisedBallotRange();
-        }
-
-        @Deprecated
-        public Stream<Integer> numbers() {
-            return ballots().stream();
         }
     }
 
@@ -179,11 +168,6 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
         @Override
         public boolean holds() {
             return ProofInvariants.areMajorityVotes(one, other, bounds);
-        }
-
-        @Deprecated
-        public SomethingIsChosen(Packet<Accepted> one, Packet<Accepted> other) {
-            this(one, other, new Bounds(3, 2));
         }
     }
 

@@ -35,11 +35,6 @@ public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
         boolean isQuorum(long acceptors) {
             return acceptors > this.acceptors / 2;
         }
-
-        @Deprecated
-        public List<Value> proposals() {
-            return proposableValues();
-        }
     }
 
     /// A value that can be proposed.

@@ -72,36 +72,6 @@ public final class Raft
             return term <= terms
                     && (term > candidates.size() || candidates.get(term - 1) == server.index());
         }
-
-        @Deprecated
-        public boolean commits() {
-            return canCommit();
-        }
-
-        @Deprecated
-        public boolean commitsOldEntries() {
-            return canCommitOldEntries();
-        }
-
-        @Deprecated
-        public boolean contests() {
-            return canContestElection();
-        }
-
-        @Deprecated
-        public boolean overwrites() {
-            return canOverwriteEntries();
-        }
-
-        @Deprecated
-        public boolean votesAgain() {
-            return canVoteInTwoTerms();
-        }
-
-        @Deprecated
-        public Bounds(int servers, int terms, int entries, List<Integer> candidates) {
-            this(servers, terms, entries, false, candidates);
-        }
     }
 
     @Override

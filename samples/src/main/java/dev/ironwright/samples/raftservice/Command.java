@@ -100,7 +100,4 @@ public sealed interface Command {
     static Command ofRead(String key) {
         return KeyValueTransaction.parse(key).isPresent() ? of(key) : new Get(key);
     }
-
-    @Deprecated
-    record Done(Map<String, String> values, String result) {}
 }

@@ -82,11 +82,6 @@ public interface Elections {
                 return becomeCandidate(self, at, parameters);
             return to(self.with(Server::part, new PreCandidate(updatedVotes)));
         }
-
-        @Deprecated
-        public CountPreVote() {
-            this(new Parameters(2, 0, 1, false, 1000, 100, 16000000, 0, false, 0, false));
-        }
     }
 
     /// A server grants its vote unless it has voted in this term or has a newer log. Membership
@@ -116,11 +111,6 @@ public interface Elections {
             if (self.log().configuration().isMajority(updatedVotes))
                 return Leading.becomeLeader(self, at, parameters);
             return to(self.with(Server::part, new Candidate(updatedVotes)));
-        }
-
-        @Deprecated
-        public CountVote() {
-            this(new Parameters(2, 0, 1, false, 1000, 100, 16000000, 0, false, 0, false));
         }
     }
 }

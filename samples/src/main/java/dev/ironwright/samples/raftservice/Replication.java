@@ -108,11 +108,6 @@ public interface Replication {
                             in.source(), progress.acknowledge(ack.index(), ack.round()));
             return Leading.advanceCommitIndex(self.with(Server::part, next), at, parameters);
         }
-
-        @Deprecated
-        public CountCopies() {
-            this(new Parameters(2, 0, 1, false, 1000, 100, 16000000, 0, false, 0, false));
-        }
     }
 
     /// The leader resends from an earlier index after a follower rejects its entries.

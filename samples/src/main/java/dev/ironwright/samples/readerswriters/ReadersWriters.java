@@ -20,11 +20,6 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
         public List<Integer> allActors() {
             return range(1, actors);
         }
-
-        @Deprecated
-        public List<Integer> everybody() {
-            return allActors();
-        }
     }
 
     /// The kind of access requested.

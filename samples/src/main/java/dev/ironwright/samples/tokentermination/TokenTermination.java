@@ -27,11 +27,6 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         public List<Integer> nodeIndexes() {
             return range(0, nodes - 1);
         }
-
-        @Deprecated
-        public List<Integer> ring() {
-            return nodeIndexes();
-        }
     }
 
     /// The color of a node or the token. Black means that a node may have been reactivated.

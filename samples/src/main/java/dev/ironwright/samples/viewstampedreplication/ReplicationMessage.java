@@ -21,11 +21,6 @@ public sealed interface ReplicationMessage extends Message {
 
         /// Returns the op-number that a replica must have reached to process this message.
         int requiredOpNumber();
-
-        @Deprecated
-        default int needs() {
-            return requiredOpNumber();
-        }
     }
 
     /// Replicates an operation, and carries the primary's commit number.

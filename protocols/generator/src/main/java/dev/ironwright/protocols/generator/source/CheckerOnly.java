@@ -51,33 +51,11 @@ public final class CheckerOnly {
 
     /// Returns whether a member is omitted when its type is copied.
     public static boolean isOmitted(BodyDeclaration<?> member) {
-        if (isDeprecatedInSample(member)) {
-            return true;
-        }
         return member instanceof ConstructorDeclaration
                 ? isUsedIn(member)
                 : Symbols.declaredBy(member).stream()
                         .anyMatch(symbol ->
                                 cause(symbol).isPresent() || isUnreferencedAction(symbol));
-    }
-
-    /// Returns whether the member exists only for programs that use an earlier samples' jar.
-    /// Other models keep their deprecated members, which are part of their code digests.
-    public static boolean isDeprecatedInSample(BodyDeclaration<?> member) {
-        return member.isAnnotationPresent(Deprecated.class)
-                && member.getParentNode()
-                        .flatMap(Symbols::of)
-                        .filter(type -> type.qualifiedName().startsWith("dev.ironwright.samples."))
-                        .isPresent()
-                && Symbols.of(member).stream()
-                        .flatMap(symbol -> symbol.references().stream())
-                        .allMatch(CheckerOnly::isInDeprecatedMember);
-    }
-
-    private static boolean isInDeprecatedMember(Node node) {
-        return Nodes.ancestors(node, BodyDeclaration.class)
-                .anyMatch(member ->
-                        ((BodyDeclaration<?>) member).isAnnotationPresent(Deprecated.class));
     }
 
     /// Returns whether the node is part of a method, field or type that only the checker uses.

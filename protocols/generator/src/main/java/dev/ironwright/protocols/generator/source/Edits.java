@@ -70,19 +70,8 @@ public final class Edits {
     }
 
     /// Returns the text to delete with an argument or a supertype: it includes a comma, or the
-    /// keyword before an only supertype. A deprecated member, which ends its type, includes the
-    /// whitespace before it. Returns empty for other nodes.
+    /// keyword before an only supertype. Returns empty for other nodes.
     private Optional<Span> listElementSpan(Node node) {
-        if (node instanceof BodyDeclaration<?> member && CheckerOnly.isDeprecatedInSample(member)) {
-            int begin = sourceText.begin(node.getComment().map(Node.class::cast).orElse(node));
-            var keptText =
-                    sourceText
-                            .content()
-                            .substring(0, Math.min(begin, sourceText.begin(node)))
-                            .stripTrailing();
-            return Optional.of(
-                    new Span(keptText.length(), sourceText.end(node), !keptText.endsWith("{")));
-        }
         List<? extends Node> elements =
                 switch (node.getParentNode().orElse(node)) {
                     case MethodCallExpr call -> call.getArguments();

@@ -6,7 +6,6 @@ import com.github.javaparser.ast.body.MethodDeclaration;
 import com.github.javaparser.ast.body.Parameter;
 import com.github.javaparser.ast.stmt.ReturnStmt;
 
-import dev.ironwright.protocols.generator.source.CheckerOnly;
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.Symbol;
 import dev.ironwright.protocols.generator.source.Symbols;
@@ -91,7 +90,6 @@ final class ActionMethodGenerator {
     private void requireConvertible() {
         for (BodyDeclaration<?> member : action.node().getMembers()) {
             if (!(member instanceof MethodDeclaration)
-                    && !CheckerOnly.isDeprecatedInSample(member)
                     && !(member instanceof FieldDeclaration field && field.isStatic())) {
                 throw new UnconvertibleException(
                         "the action has members other than methods and constants");
