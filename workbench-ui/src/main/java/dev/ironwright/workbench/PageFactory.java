@@ -4,6 +4,7 @@ import atlantafx.base.theme.Styles;
 
 import dev.ironwright.diagrams.ExportableContent;
 import dev.ironwright.workbench.bounds.BoundsView;
+import dev.ironwright.workbench.claims.ClaimCommands;
 import dev.ironwright.workbench.claims.ClaimsPage;
 import dev.ironwright.workbench.cluster.ClusterView;
 import dev.ironwright.workbench.cluster.ImplementationPage;
@@ -217,5 +218,34 @@ record PageFactory(
 
     private void saveDrawing(ExportableContent<?> drawing) {
         viewModel.diagramExporter().save(drawing, choosers);
+    }
+
+    /// Creates the Claims page, and connects it to the window's commands and the editor.
+    private record ClaimsPageFactory(
+            WorkbenchViewModel viewModel,
+            WorkbenchCommands commands,
+            SourceView sourceView,
+            FileChoosers choosers) {
+        ClaimsPage create() {
+            var actions = viewModel.claimActions();
+            var pageCommands =
+                    new ClaimCommands(
+                            actions::startProof,
+                            actions.canCheck(),
+                            actions::insertLemmas,
+                            actions::saveFoundLemmas,
+                            actions.isSourceEditable(),
+                            viewModel::openTraces,
+                            location -> {
+                                viewModel.pageProperty().set(Page.MODEL);
+                                sourceView.jumpTo(location.fileName(), location.line(), 1);
+                            },
+                            () -> viewModel.traceFiles().save(choosers));
+            return new ClaimsPage(
+                    viewModel.claims(),
+                    pageCommands,
+                    commands.runCommands().checkAllClaims(),
+                    commands.runCommands().checkSelectedClaim());
+        }
     }
 }

@@ -2,10 +2,13 @@ package dev.ironwright.explorer.symbolic;
 
 import static dev.ironwright.explorer.symbolic.NodeTable.EMPTY_SET;
 
+import dev.ironwright.explorer.Coverage;
+import dev.ironwright.explorer.Edge;
 import dev.ironwright.explorer.internal.trace.PathBuilder;
 import dev.ironwright.explorer.search.ClaimQuery.Kind;
 import dev.ironwright.explorer.search.SearchFindings;
 import dev.ironwright.explorer.search.SearchTotals;
+import dev.ironwright.explorer.search.WorkerTotals;
 import dev.ironwright.protocols.model.Mistake;
 
 import java.math.BigInteger;
@@ -333,5 +336,36 @@ public final class SymbolicRun {
         prunedByConstraint.forEach(rootConsumer);
         IntStream.of(reachedStates, frontier, allPrunedStates, allClockBlockedStates)
                 .forEach(rootConsumer);
+    }
+
+    /// The coverage and pruning statistics of a symbolic search.
+    private record SymbolicTotals(WorkerTotals workerTotals, Progress progress)
+            implements SearchTotals {
+        @Override
+        public Coverage coverage() {
+            return workerTotals.coverage();
+        }
+
+        @Override
+        public long clockBlockedStateCount() {
+            return progress.clockBlockedCount();
+        }
+
+        @Override
+        public Edge.LeftOut statesPrunedBy(int claimIndex) {
+            int constraintIndex = workerTotals.claimMonitor().constraints().indexOf(claimIndex);
+            return new Edge.LeftOut(
+                    workerTotals
+                            .transitionTables()
+                            .instance()
+                            .model()
+                            .claims()
+                            .get(claimIndex)
+                            .name(),
+                    constraintIndex < progress.prunedCounts().size()
+                            ? progress.prunedCounts().get(constraintIndex)
+                            : 0,
+                    false);
+        }
     }
 }

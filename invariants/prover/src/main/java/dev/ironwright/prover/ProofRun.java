@@ -15,6 +15,7 @@ import dev.ironwright.prover.system.GuessedInvariant;
 import dev.ironwright.prover.system.SymbolicClaim;
 import dev.ironwright.prover.validation.Samples;
 import dev.ironwright.prover.validation.TranslationValidator;
+import dev.ironwright.prover.value.Rejections;
 import dev.ironwright.prover.value.Role;
 import dev.ironwright.prover.value.Translation;
 import dev.ironwright.prover.value.UnsupportedConstructException;
@@ -352,5 +353,37 @@ final class ProofRun {
                 validator.validate(),
                 samples.descriptions(),
                 translated.sampledClaimsOfTheorem(search.claims(), samples));
+    }
+
+    /// Lists the unsupported constructs of a model whose translation has failed.
+    private record RejectionSearch(Loaded model, ProofRequest request, Runnable deadlineCheck) {
+
+        /// Translates the model again, and continues after each rejection.
+        List<ProofOutcome.Unsupported> findAll(
+                UnsupportedConstructException first, SourceIndex sources) {
+            var rejections = new ArrayList<>(List.of(first));
+            try {
+                Rejections.collect(
+                        rejections,
+                        () ->
+                                Translation.run(
+                                        deadlineCheck,
+                                        () -> TranslatedModel.of(model, request, sources)));
+            } catch (RuntimeException | AssertionError | Stopped _) {
+                // The translation cannot continue with a substitute. The rejections so far are
+                // valid.
+            }
+            var mainFile = model.sources().files().getFirst().simpleName();
+            return rejections.stream()
+                    .map(it ->
+                            new ProofOutcome.Unsupported(
+                                    it.construct(),
+                                    it.line() == 0 ? mainFile : it.file(),
+                                    it.line(),
+                                    it.remedy(),
+                                    it.isModelError()))
+                    .distinct()
+                    .toList();
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.ironwright.invariants.conform;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.StateClaims.Violation;
 import dev.ironwright.invariants.conform.ClaimInputs.Transition;
 import dev.ironwright.invariants.conform.ClaimInputs.Variables;
@@ -237,5 +238,43 @@ final class ReplayedClaims {
 
     private IncrementalClaim evaluatorOf(ClaimType claim) {
         return evaluators.computeIfAbsent(claim.name(), _ -> new IncrementalClaim(tables, claim));
+    }
+
+    /// Checks the replayed steps against the specification of one refinement.
+    private static final class ReplayedRefinement {
+
+        /// The evaluator is replaced after this many states, because its tables only grow.
+        private static final int MAX_STATES_PER_EVALUATOR = 2000;
+
+        private final ClaimType claim;
+        private @Nullable StateClaims evaluator;
+        private @Nullable KnownHosts evaluatorHosts;
+        private long checkCount;
+
+        ReplayedRefinement(ClaimType claim) {
+            this.claim = claim;
+        }
+
+        /// Checks a step or, without a state before it, the initial state.
+        @SuppressWarnings("ReferenceEquality")
+        Optional<Violation> check(
+                Optional<GlobalState> before, GlobalState after, KnownHosts hosts) {
+            if (evaluator == null
+                    || hosts != evaluatorHosts
+                    || ++checkCount % MAX_STATES_PER_EVALUATOR == 0) {
+                evaluatorHosts = hosts;
+                evaluator =
+                        new StateClaims(
+                                hosts.instanceWithClients().claiming(List.of(claim.name())));
+            }
+            return before.isPresent()
+                    ? evaluator.stepViolation(before.get(), after)
+                    : evaluator.initialViolation(after);
+        }
+
+        /// A bounded specification need not cover steps from states that the constraints prune.
+        boolean isBeyondConstraints(GlobalState before) {
+            return evaluator != null && !evaluator.admits(before);
+        }
     }
 }

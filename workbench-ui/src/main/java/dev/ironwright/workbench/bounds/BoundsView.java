@@ -1,13 +1,17 @@
 package dev.ironwright.workbench.bounds;
 
+import dev.ironwright.workbench.bounds.ClaimSelectionViewModel.ClaimChoice;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.CopyableTextField;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.PlaceholderPane;
 
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
@@ -107,5 +111,54 @@ public final class BoundsView extends VBox {
     private void showFields(List<BoundField> boundFields) {
         Panes.setShown(fieldsBox, !boundFields.isEmpty());
         fieldsBox.getChildren().setAll(boundFields.stream().map(BoundFieldView::new).toList());
+    }
+
+    /// A collapsible list of check boxes for selecting the claims to check.
+    private static final class ClaimSelectionView extends VBox {
+
+        private final ClaimSelectionViewModel model;
+        private final VBox checkBoxList = new VBox();
+        private final StringProperty selectionCount = new SimpleStringProperty("");
+
+        ClaimSelectionView(ClaimSelectionViewModel model) {
+            this.model = model;
+            getStyleClass().add("form-fields");
+            checkBoxList.getStyleClass().add("claims");
+            var header =
+                    new FoldHeader(
+                            "Claims", selectionCount, "Select the claims to check", checkBoxList);
+            getChildren().addAll(header, checkBoxList);
+            model.choicesProperty().subscribe(this::showChoices);
+            model.selectedClaimsProperty().subscribe(_ -> updateCountLabel());
+        }
+
+        private void showChoices(List<ClaimChoice> choices) {
+            checkBoxList
+                    .getChildren()
+                    .setAll(choices.stream().map(ClaimSelectionView::createCheckBox).toList());
+            Panes.setShown(this, !choices.isEmpty());
+            updateCountLabel();
+        }
+
+        private void updateCountLabel() {
+            int claimCount = model.choicesProperty().get().size();
+            int selectedCount = claimCount - model.deselectedNames().size();
+            selectionCount.set(
+                    selectedCount == claimCount
+                            ? "all " + claimCount
+                            : selectedCount + " of " + claimCount);
+        }
+
+        private static CheckBox createCheckBox(ClaimChoice choice) {
+            var checkBox = new CheckBox(choice.name());
+            checkBox.selectedProperty().bindBidirectional(choice.selected());
+            checkBox.setId("claim-" + choice.name());
+            Buttons.setHelpText(
+                    checkBox,
+                    choice.docComment().isEmpty()
+                            ? choice.kindLabel()
+                            : choice.kindLabel() + ": " + choice.docComment().strip());
+            return checkBox;
+        }
     }
 }

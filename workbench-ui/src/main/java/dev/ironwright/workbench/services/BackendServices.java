@@ -11,11 +11,14 @@ import dev.ironwright.operations.check.ModelCheck;
 import dev.ironwright.operations.code.GeneratedImplementation;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.Instance;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /// The back-end operations that the workbench depends on. All may block, so call them in the
@@ -110,5 +113,35 @@ public record BackendServices(
                 GeneratedImplementation::generate,
                 CachingExplorer::new,
                 LocalServerCluster::start);
+    }
+
+    /// Loads models with the window's `--class-path`. Without that option, it uses the class path
+    /// recorded in the trace file being opened.
+    private static final class ModelOpener implements ModelLoader {
+
+        private final List<Path> classPath;
+        private final Map<String, List<Path>> traceClassPathsByModel = new ConcurrentHashMap<>();
+
+        ModelOpener(List<Path> classPath) {
+            this.classPath = List.copyOf(classPath);
+        }
+
+        @Override
+        public Loaded open(String modelNameOrPath) {
+            return Loader.load(modelNameOrPath, classPathOf(modelNameOrPath));
+        }
+
+        @Override
+        public List<Path> classPathOf(String modelNameOrPath) {
+            return traceClassPathsByModel.getOrDefault(modelNameOrPath, classPath);
+        }
+
+        @Override
+        public Loaded open(String modelNameOrPath, List<Path> libraryPaths) {
+            if (classPath.isEmpty() && !libraryPaths.isEmpty()) {
+                traceClassPathsByModel.put(modelNameOrPath, libraryPaths);
+            }
+            return open(modelNameOrPath);
+        }
     }
 }

@@ -1,10 +1,12 @@
 package dev.ironwright.reports.overview;
 
 import dev.ironwright.explorer.Step;
+import dev.ironwright.invariants.Mentions;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.Component;
 import dev.ironwright.reports.TraceEvent;
 import dev.ironwright.reports.TraceTree;
 import dev.ironwright.reports.ValueText;
@@ -14,10 +16,12 @@ import dev.ironwright.reports.overview.TraceOverview.Row;
 import dev.ironwright.reports.overview.TraceOverview.Subject;
 import dev.ironwright.reports.overview.ViewField.View;
 
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -189,5 +193,34 @@ final class OverviewBuilder {
                         ? text
                         : text.substring(0, text.offsetByCodePoints(0, MAX_DETAIL_LENGTH)) + "…";
         return new Detail(owner, shortText, isLoss);
+    }
+
+    /// The fields that a trace's claim reads.
+    private static final class ClaimReads {
+
+        private final List<Mentions> mentions;
+
+        ClaimReads(TraceOverview.Subject subject) {
+            var model = subject.instance().model();
+            var claims =
+                    subject.claimName().flatMap(model::claim).map(List::of).orElse(model.claims());
+            var readers = new HashSet<Class<?>>();
+            for (var claim : claims) {
+                readers.add(claim.record());
+                for (var component : claim.components()) {
+                    switch (component) {
+                        case Component.GhostVariables it -> readers.add(it.type());
+                        case Component.Abstraction it -> readers.add(it.refinement().record());
+                        default -> {}
+                    }
+                }
+            }
+            mentions = readers.stream().map(it -> Mentions.by(it, subject.instance())).toList();
+        }
+
+        /// Includes the fields that the claim's ghost variables record.
+        boolean readsField(RecordComponent component) {
+            return mentions.stream().anyMatch(it -> it.readsComponent(component));
+        }
     }
 }

@@ -6,6 +6,7 @@ import com.google.common.cache.CacheBuilder;
 import dev.ironwright.protocols.generator.cells.SortOrders;
 import dev.ironwright.protocols.generator.compile.Compiled;
 import dev.ironwright.protocols.generator.compile.InMemory;
+import dev.ironwright.protocols.generator.internal.export.ReadmeSections;
 import dev.ironwright.protocols.generator.parts.ExportNames;
 import dev.ironwright.protocols.generator.parts.HostClaimsFile;
 import dev.ironwright.protocols.generator.parts.InitialConditionsFile;
@@ -20,6 +21,7 @@ import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -217,5 +219,38 @@ public final class Generator {
 
     private static boolean containsLine(Project.Method method, int lineNumber) {
         return method.firstLine() <= lineNumber && lineNumber <= method.lastLine();
+    }
+
+    /// Converts an internal [Project] to a [GeneratedProject].
+    private static final class ProjectConverter {
+
+        private ProjectConverter() {}
+
+        static GeneratedProject toGeneratedProject(
+                String modelName, Project project, ReadmeSections readme) {
+            var files = new ArrayList<GeneratedFile>();
+            project.files().forEach((path, text) -> files.add(new GeneratedFile(path, text)));
+            files.set(0, new GeneratedFile("README.md", readme.text(uncheckedNotice(modelName))));
+            var methodsByAction = new LinkedHashMap<String, ActionMethod>();
+            project.methods()
+                    .forEach((actionName, method) ->
+                            methodsByAction.put(
+                                    actionName,
+                                    new ActionMethod(
+                                            method.type(),
+                                            method.name(),
+                                            method.path(),
+                                            method.firstLine(),
+                                            method.lastLine())));
+            return new GeneratedProject(
+                    modelName, files, methodsByAction, project.hosts(), project.types());
+        }
+
+        private static String uncheckedNotice(String modelName) {
+            return ("This project was generated without checking its model. Run `ironwright"
+                            + " generate %s` to check the model and test this code against every"
+                            + " explored transition.")
+                    .formatted(modelName);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.induction.encoding;
 
+import com.google.common.collect.Collections2;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.ImmutableIntArray;
 
@@ -10,11 +11,14 @@ import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.formula.VariableRange;
 import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Witnessed;
 import dev.ironwright.protocols.model.ClaimType;
 
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -279,5 +283,37 @@ public final class ClaimEncoder {
     private boolean acceptsWitness(Object[] variableValues, Object candidateWitness) {
         return claimVariables.evaluateOrElse(
                 () -> witnessedClaim(variableValues).accepts(candidateWitness), false);
+    }
+
+    /// The orders in which an ordered network may hold the packets of each channel.
+    private static final class ChannelOrders {
+        /// Larger sets are only reversed, because they have too many orders.
+        private static final int MAX_PERMUTED_PACKETS = 4;
+
+        private ChannelOrders() {}
+
+        /// Returns the orders to try for the facts of some packets.
+        static List<List<Integer>> of(StateSpace space, List<Integer> factIds) {
+            var channels = new LinkedHashMap<List<HostId>, List<Integer>>();
+            for (int factId : factIds) {
+                var packet = space.packetOfFact(factId);
+                channels.computeIfAbsent(
+                                List.of(packet.source(), packet.destination()),
+                                _ -> new ArrayList<>())
+                        .add(factId);
+            }
+            if (channels.size() < factIds.size() && factIds.size() > MAX_PERMUTED_PACKETS) {
+                return List.of(factIds, factIds.reversed());
+            }
+            var permutations =
+                    channels.values().stream()
+                            .map(it -> List.copyOf(Collections2.permutations(it)))
+                            .toList();
+            return Lists.transform(Lists.cartesianProduct(permutations), ChannelOrders::concat);
+        }
+
+        private static List<Integer> concat(Collection<List<Integer>> channels) {
+            return channels.stream().flatMap(List::stream).toList();
+        }
     }
 }

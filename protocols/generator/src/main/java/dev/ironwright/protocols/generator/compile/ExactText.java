@@ -1,9 +1,16 @@
 package dev.ironwright.protocols.generator.compile;
 
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreePath;
+import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
+
+import dev.ironwright.protocols.internal.collect.PersistentList;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+
+import javax.lang.model.element.ExecutableElement;
 
 /// Rewrites Java files so that arithmetic that overflows throws an `ArithmeticException`, as it
 /// does in a model, and so that iteration order, `==` and hash codes are the same as in a model.
@@ -103,6 +112,47 @@ public final class ExactText {
             return rewrittenSources;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Redirects `List.copyOf` to [PersistentList#copyOf], so that a defensive copy of a
+    /// server's large list takes constant time. It adds edits to an [OverflowCheckRewriter].
+    private static final class ListCopyWriter
+            extends TreePathScanner<@Nullable Void, @Nullable Void> {
+
+        private final Trees trees;
+        private final OverflowCheckRewriter rewriter;
+        private final String listClass;
+
+        /// @param runtimeNameMapper maps the simple name of a runtime class to its name in the
+        ///   project
+        ListCopyWriter(
+                Trees trees,
+                OverflowCheckRewriter rewriter,
+                UnaryOperator<String> runtimeNameMapper) {
+            this.trees = trees;
+            this.rewriter = rewriter;
+            listClass = runtimeNameMapper.apply(PersistentList.class.getSimpleName());
+        }
+
+        @Override
+        public @Nullable Void visitMethodInvocation(
+                MethodInvocationTree tree, @Nullable Void unused) {
+            var select = tree.getMethodSelect();
+            if (trees.getElement(new TreePath(getCurrentPath(), select))
+                            instanceof ExecutableElement method
+                    && method.getSimpleName().contentEquals("copyOf")
+                    && String.valueOf(method.getEnclosingElement()).equals("java.util.List")) {
+                int start = rewriter.startOffsetOf(select);
+                if (select instanceof MemberSelectTree member) {
+                    rewriter.replaceRange(
+                            start, rewriter.endOffsetOf(member.getExpression()), listClass);
+                } else {
+                    rewriter.replaceRange(
+                            start, rewriter.endOffsetOf(select), listClass + ".copyOf");
+                }
+            }
+            return super.visitMethodInvocation(tree, null);
         }
     }
 }

@@ -6,6 +6,8 @@ import com.google.common.hash.Hashing;
 
 import dev.ironwright.protocols.internal.Installation;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,10 +17,14 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
 
 /// The Maven repository in a new project, with `ironwright-junit` and the Ironwright artifacts that
 /// it depends on.
@@ -147,6 +153,37 @@ record BundledLibraries(String version, Map<String, byte[]> contentsByPath) {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(content));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK must support SHA-1", e);
+        }
+    }
+
+    /// Repacks the sources that a library embeds as the `-sources.jar` in which IDEs look for
+    /// them.
+    private static final class SourcesJar {
+
+        private static final String SOURCES_FOLDER = "META-INF/ironwright/sources/";
+
+        private SourcesJar() {}
+
+        /// Returns the jar, unless the library embeds no sources. Equal libraries give equal jars.
+        static Optional<byte[]> of(byte[] libraryJar) throws IOException {
+            var sourcesJar = new ByteArrayOutputStream();
+            boolean hasSources = false;
+            try (var library = new ZipInputStream(new ByteArrayInputStream(libraryJar));
+                    var sources = new ZipOutputStream(sourcesJar)) {
+                for (var entry = library.getNextEntry();
+                        entry != null;
+                        entry = library.getNextEntry()) {
+                    if (entry.getName().startsWith(SOURCES_FOLDER) && !entry.isDirectory()) {
+                        var source =
+                                new ZipEntry(entry.getName().substring(SOURCES_FOLDER.length()));
+                        source.setTimeLocal(entry.getTimeLocal());
+                        sources.putNextEntry(source);
+                        library.transferTo(sources);
+                        hasSources = true;
+                    }
+                }
+            }
+            return hasSources ? Optional.of(sourcesJar.toByteArray()) : Optional.empty();
         }
     }
 }
