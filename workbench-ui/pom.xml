@@ -137,7 +137,7 @@
         <directory>../docs</directory>
         <targetPath>dev/ironwright/workbench/manual/pages</targetPath>
         <excludes>
-          <exclude>decisions/**</exclude>
+          <exclude>internals/**</exclude>
         </excludes>
       </resource>
       <resource>

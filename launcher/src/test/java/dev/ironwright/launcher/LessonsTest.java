@@ -83,11 +83,15 @@ class LessonsTest {
     @Tag("long")
     @Test
     void commandsOfTheByzantineGuideGiveTheDocumentedResults() throws IOException {
-        runLessonCommands(Path.of("docs/stronger-claims.md"), _ -> true);
+        var section = ManualPages.section("stronger-claims", "Byzantine faults");
+        runCommands(section, Path.of("docs/stronger-claims.md"), _ -> true);
     }
 
     private void runLessonCommands(Path page, Predicate<String> wanted) throws IOException {
-        var text = Files.readString(ROOT.resolve(page));
+        runCommands(Files.readString(ROOT.resolve(page)), page, wanted);
+    }
+
+    private void runCommands(String text, Path page, Predicate<String> wanted) throws IOException {
         for (var line : COMMAND.matcher(text).results().toList()) {
             var words = parseArguments(line.group(1), page);
             if (!wanted.test(words.getFirst()) || CLASS.matcher(line.group()).find()) {

@@ -14,9 +14,26 @@ import java.util.regex.Pattern;
 final class ManualPages {
     private ManualPages() {}
 
+    /// Returns the section of a page that has this second-level heading, with its subsections.
+    static String section(String page, String heading) throws IOException {
+        var text = read(page);
+        int start = text.indexOf("\n## " + heading + "\n");
+        assertTrue(start >= 0, () -> page + " has no section " + heading);
+        int end = text.indexOf("\n## ", start + 1);
+        return text.substring(start, end < 0 ? text.length() : end);
+    }
+
+    private static String read(String page) throws IOException {
+        return Files.readString(Path.of("../docs", page + ".md")).replace("\r", "");
+    }
+
     /// Returns the contents of a page's fenced blocks in one language.
     static List<String> codeBlocks(String page, String language) throws IOException {
-        var text = Files.readString(Path.of("../docs", page + ".md")).replace("\r", "");
+        return codeBlocksIn(read(page), language);
+    }
+
+    /// Returns the contents of a text's fenced blocks in one language.
+    static List<String> codeBlocksIn(String text, String language) {
         return Pattern.compile("(?s)```" + language + "\n(.*?)```")
                 .matcher(text)
                 .results()

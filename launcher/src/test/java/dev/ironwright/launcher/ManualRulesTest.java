@@ -1,8 +1,6 @@
 package dev.ironwright.launcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Lists;
 
@@ -23,14 +21,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /// Checks the rules for the manual that `docs/internals/contributing.md` states.
 class ManualRulesTest {
     private static final Path DOCS = Path.of("../docs");
-    private static final int MAX_GUIDE_WORDS = 1200;
-    private static final Pattern PAGE_LINK = Pattern.compile("]\\(([\\w-]+\\.md)\\)");
+    private static final Pattern DESIGN_NOTE_LINK =
+            Pattern.compile("]\\((internals/(?!architecture|contributing)[^)]*)\\)");
     private static final Pattern ARGUMENT = Pattern.compile("(?:'[^']*'|\"[^\"]*\"|\\S)++");
 
     /// A command ends with its line or code span, or at a comment or an operator of the shell.
@@ -70,61 +67,17 @@ class ManualRulesTest {
     }
 
     @Test
-    void guidesAreShort() throws IOException {
-        var index = Files.readString(DOCS.resolve("README.md"));
-        var section = index.substring(index.indexOf("## Guides"), index.indexOf("## Reference"));
-        var guides = PAGE_LINK.matcher(section).results().map(link -> link.group(1)).toList();
-        assertFalse(guides.isEmpty());
-        for (var guide : Values.append(guides, "getting-started.md")) {
-            var prose = Files.readString(DOCS.resolve(guide)).replaceAll("(?s)```.*?```", "");
-            long words = Pattern.compile("\\w\\S*").matcher(prose).results().count();
-            assertTrue(words <= MAX_GUIDE_WORDS, guide + " has " + words + " words");
-        }
-    }
-
-    @Test
-    void usersPagesLinkToNoDecision() throws IOException {
-        var linkingPages = new TreeSet<String>();
+    void usersPagesLinkToNoDesignNote() throws IOException {
+        var links = new ArrayList<String>();
         for (var page : filesIn("docs", ".md")) {
-            if (Files.readString(page).contains("](decisions/")) {
-                linkingPages.add(page.getFileName().toString());
+            if (page.getParent().equals(DOCS) && !page.endsWith("README.md")) {
+                DESIGN_NOTE_LINK
+                        .matcher(Files.readString(page))
+                        .results()
+                        .forEach(link -> links.add(page + ": " + link.group(1)));
             }
         }
-        assertEquals(Set.of("README.md", "architecture.md", "contributing.md"), linkingPages);
-    }
-
-    @Test
-    void everyAnnotationHasAnExample() throws IOException {
-        var examples = String.join("", ManualPages.codeBlocks("annotations", "java"));
-        var declaration = Pattern.compile("(?m)^public @interface (\\w+)");
-        var names = new ArrayList<String>();
-        for (var file : filesIn("protocols/src/main/java", ".java")) {
-            declaration
-                    .matcher(Files.readString(file))
-                    .results()
-                    .forEach(match -> names.add(match.group(1)));
-        }
-        assertTrue(names.contains("Proof"));
-        names.removeIf(name -> Pattern.compile("@" + name + "\\b").matcher(examples).find());
-        assertEquals(List.of(), names);
-    }
-
-    @Test
-    void examplesOfAnnotationsAreExcerptsOfSamples() throws IOException {
-        var unmatched = new ArrayList<>(ManualPages.codeBlocks("annotations", "java"));
-        // The samples declare their compatible code in a resource.
-        unmatched.removeIf(example -> example.startsWith("@CompatibleCode"));
-        // No sample has removed a component.
-        unmatched.removeIf(example -> example.startsWith("@RemovedComponents"));
-        // A later epoch would keep a sample's servers from running today.
-        unmatched.removeIf(example -> example.startsWith("@ClockEpoch"));
-        for (var folder : List.of("samples/tutorial", "samples/proofs", "samples/src/main/java")) {
-            for (var file : filesIn(folder, ".java")) {
-                var source = Files.readString(file).replace("@Override", "");
-                unmatched.removeIf(example -> ManualPages.containsExcerpt(source, example));
-            }
-        }
-        assertEquals(List.of(), unmatched);
+        assertEquals(List.of(), links);
     }
 
     private static List<String> commandErrors(String page) {

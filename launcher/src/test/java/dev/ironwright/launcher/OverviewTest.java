@@ -94,7 +94,7 @@ class OverviewTest {
     @Test
     void sharedVariablesHaveAnOverview() {
         var run = Run.of("check", "missionaries");
-        assertTrue(run.out().contains("Overview (11 steps; * marks the chain of 5):"), run::out);
+        assertTrue(run.out().contains("Overview (11 steps; * marks 5 relevant steps):"), run::out);
         assertEquals("12", keyStepsOf(run).getLast());
     }
 }

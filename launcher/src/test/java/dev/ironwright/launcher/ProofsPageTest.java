@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Follows the tutorials in `docs/proofs.md` and `docs/liveness.md`.
+/// Follows the tutorial in `docs/proofs.md`.
 class ProofsPageTest {
 
     private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\\R(.*?)```");
@@ -51,60 +51,6 @@ class ProofsPageTest {
         var faultySource = sourceWithLemmas.replace("at.index() == 0", "at.index() % 4 == 0");
         runCommand("check", faultySource, "Holds");
         runCommand("prove", faultySource, "Violated");
-    }
-
-    @Tag("integration")
-    @Test
-    void livenessTutorialLeadsFromALassoToAProof() throws IOException {
-        var page = Files.readString(Path.of("../docs/liveness.md"));
-        var blocks = JAVA_BLOCK.matcher(page).results().map(block -> block.group(1)).toList();
-        var file = Files.writeString(folder.resolve("Ring.java"), blocks.get(0));
-        assertTrue(Run.of("liveness", file.toString()).verdict().startsWith("Not live"));
-        assertLivenessProof(blocks.get(0), 16, "Work");
-
-        var fair = blocks.get(0).replace("Fair(Work.class)", "Fair(Forward.class)");
-        assertLivenessProof(fair, 78, "the system may stop short of the goal");
-        assertTrue(Run.of("liveness", file.toString()).verdict().startsWith("Holds"));
-
-        var withLemma = fair.replace("record ProbeReturns", blocks.get(1) + "record ProbeReturns");
-        assertLivenessProof(withLemma, 78, "these steps may repeat forever: Forward, Work");
-
-        var argument = page.substring(page.indexOf("Why ProbeReturns holds")).split("```", 2)[0];
-        assertLivenessProof(
-                withLemma.replace("LeadsTo {", "LeadsTo {" + blocks.get(2)), 0, argument);
-    }
-
-    @Tag("integration")
-    @Test
-    void multiPaxosExampleIsTheSampleAndItsOutline() throws IOException {
-        var page = Files.readString(Path.of("../docs/liveness.md"));
-        var section =
-                page.substring(
-                        page.indexOf("## Multi-Paxos"), page.indexOf("## When a proof fails"));
-        var sample =
-                Files.readString(
-                        Path.of(
-                                "../samples/src/main/java/dev/ironwright/samples/multipaxos/StableLeader.java"));
-        var blocks = JAVA_BLOCK.matcher(section).results().map(block -> block.group(1)).toList();
-        assertEquals(5, blocks.size());
-        // The formatter splits long strings.
-        var code = sample.replaceAll("@Override|\\s", "").replace("\"+\"", "");
-        for (var block : blocks) {
-            assertTrue(code.contains(block.replaceAll("\\s", "")), block);
-        }
-
-        var run = Run.of("prove", "multi-paxos", "--property", "StableLeaderDecides");
-
-        assertEquals(0, run.exit(), run.out() + run.err());
-        var outline = section.substring(section.indexOf("Liveness theorem")).split("```", 2)[0];
-        assertTrue(collapseSpaces(run.out()).contains(collapseSpaces(outline)), run.out());
-    }
-
-    private void assertLivenessProof(String source, int exit, String text) throws IOException {
-        var file = Files.writeString(folder.resolve("Ring.java"), source);
-        var run = Run.of("prove", file.toString(), "--liveness");
-        assertEquals(exit, run.exit(), run.out() + run.err());
-        assertTrue(collapseSpaces(run.out()).contains(collapseSpaces(text)), run.out());
     }
 
     private Run runCommand(String command, String source, String expectedVerdict, String... options)

@@ -8,15 +8,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Follows `docs/stronger-claims.md`.
+/// Follows the refinement in `docs/stronger-claims.md`.
 class RefinementGuideTest {
     @TempDir private Path folder;
 
     @Tag("integration")
     @Test
     void guideLeadsFromAWrongMappingToAProof() throws IOException {
-        var code = ManualPages.codeBlocks("refinement", "java");
-        var outputs = ManualPages.codeBlocks("refinement", "text");
+        var section = ManualPages.section("stronger-claims", "Checking a refinement");
+        var code = ManualPages.codeBlocksIn(section, "java");
+        var outputs = ManualPages.codeBlocksIn(section, "text");
         Files.writeString(folder.resolve("CounterSpec.java"), code.get(0));
         var firstAttempt = withMember(code.get(1), code.get(2));
         var corrected = firstAttempt.replace(".filter(Host::owns)", "");

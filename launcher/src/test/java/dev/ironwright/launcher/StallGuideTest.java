@@ -16,10 +16,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Follows `docs/liveness.md`.
+/// Follows the election in `docs/liveness.md`.
 @Tag("integration")
 class StallGuideTest {
-    private static final Path GUIDE = Path.of("../docs/liveness.md");
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\R(.*?)^```");
     private static final Pattern FIX = Pattern.compile("change `([^`]+)` to `([^`]+)`");
 
@@ -32,7 +31,7 @@ class StallGuideTest {
         assertOutputIsAsShown("Election.java", faulty);
         assertTrue(faulty.out().contains("needs no election"), faulty::toString);
 
-        var fix = FIX.matcher(Files.readString(GUIDE)).results().findFirst().orElseThrow();
+        var fix = FIX.matcher(guide()).results().findFirst().orElseThrow();
         Files.writeString(file, source.replace(fix.group(1), fix.group(2)));
         var fixed = simulate(file.toString());
         assertTrue(fixed.out().contains("Searched for stalls of LeaderReturns"), fixed::toString);
@@ -84,8 +83,12 @@ class StallGuideTest {
         }
     }
 
+    private static String guide() throws IOException {
+        return ManualPages.section("liveness", "Finding a stalled election");
+    }
+
     private static List<String> blocks(String language) throws IOException {
-        return BLOCK.matcher(Files.readString(GUIDE))
+        return BLOCK.matcher(guide())
                 .results()
                 .filter(it -> it.group(1).equals(language))
                 .map(it -> it.group(2).strip())

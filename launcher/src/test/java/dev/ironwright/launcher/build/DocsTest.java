@@ -122,7 +122,7 @@ class DocsTest {
         var samplePath = Pattern.compile("(?<= )samples/[\\w/]+\\.java");
         var named = new HashSet<Path>();
         for (var file : files) {
-            if (file.toString().endsWith(".md") && !file.startsWith("docs/decisions")) {
+            if (file.toString().endsWith(".md") && !file.startsWith("docs/internals")) {
                 samplePath
                         .matcher(Files.readString(ROOT.resolve(file)))
                         .results()
@@ -182,9 +182,7 @@ class DocsTest {
     }
 
     private static boolean isForMaintainers(Path page) {
-        return page.startsWith(ROOT.resolve("docs/decisions"))
-                || page.endsWith("architecture.md")
-                || page.endsWith("contributing.md");
+        return page.startsWith(ROOT.resolve("docs/internals"));
     }
 
     private static boolean isLibraryClass(String name) {

@@ -6,6 +6,7 @@ import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
 import org.commonmark.node.AbstractVisitor;
+import org.commonmark.node.Image;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
 import org.commonmark.parser.Parser;
@@ -17,88 +18,44 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /// Converts the bundled Markdown manual to HTML for display in a browser.
 public final class HtmlManual {
 
-    /// The pages by name, in the order in which one would read them.
+    /// The pages by name, in the order of the index. The pages in `docs/internals` are for
+    /// maintainers, and are not bundled.
     public static final List<String> PAGE_NAMES =
             List.of(
                     "README",
                     "getting-started",
                     "tla",
-                    "choosing",
-                    "troubleshooting",
                     "view-changes",
                     "teaching",
-                    "failover",
-                    "checking",
-                    "traces",
-                    "scenarios",
-                    "refinement",
-                    "liveness",
-                    "stalls",
-                    "byzantine",
-                    "mutation",
+                    "stronger-claims",
                     "large-models",
-                    "spark",
+                    "liveness",
                     "proofs",
-                    "quorum-proofs",
-                    "leases",
-                    "contracts",
-                    "liveness-proofs",
-                    "induction",
-                    "build",
-                    "existing-code",
-                    "conform",
-                    "running",
-                    "library",
-                    "embedding",
-                    "optimizing",
-                    "changing-a-model",
-                    "key-value",
+                    "advanced-proofs",
+                    "testing",
+                    "exporting",
+                    "applications",
                     "operations",
-                    "upgrading",
                     "language",
-                    "language-advanced",
-                    "annotations",
-                    "glossary",
                     "search-reference",
                     "proof-reference",
-                    "lemma-search",
-                    "limits",
-                    "benchmarks",
-                    "window",
-                    "reference",
-                    "formats",
-                    "api",
+                    "guarantees",
                     "server-reference",
-                    "code-proof",
-                    "library-reference",
-                    "cluster-configuration",
-                    "failures",
                     "recovery",
-                    "schemas",
-                    "key-value-reference",
-                    "architecture",
-                    "contributing");
+                    "reference",
+                    "window",
+                    "troubleshooting",
+                    "benchmarks",
+                    "upgrading",
+                    "api");
 
-    private static final List<String> IMAGE_FILE_NAMES =
-            List.of(
-                    "first-counterexample.png",
-                    "first-fix.png",
-                    "failover-counterexample.png",
-                    "failover-proof.png",
-                    "failover-cluster.png",
-                    "window.png",
-                    "stall.png",
-                    "view-change.png",
-                    "view-change-healed.png",
-                    "lecture.png",
-                    "lab-counterexample.png",
-                    "picture-of-lock.svg",
-                    "trace-of-lock.svg",
-                    "states-of-lock.svg");
+    private static final String IMAGE_FOLDER = "images/";
 
     private static final List<Extension> MARKDOWN_EXTENSIONS =
             List.of(TablesExtension.create(), HeadingAnchorExtension.create());
@@ -127,28 +84,28 @@ public final class HtmlManual {
         });
     }
 
-    /// Writes the HTML pages and their images to a folder.
+    /// Writes the HTML pages, and the images that they show, to a folder.
     public void writeTo(Path folder) throws IOException {
+        var parser = Parser.builder().extensions(MARKDOWN_EXTENSIONS).build();
+        var renderer = HtmlRenderer.builder().extensions(MARKDOWN_EXTENSIONS).build();
+        var images = new ImageCollector();
         for (var pageName : PAGE_NAMES) {
-            Files.writeString(folder.resolve(pageName + ".html"), renderHtml(pageName));
+            var document = parser.parse(new String(read(pageName + ".md"), UTF_8));
+            document.accept(images);
+            document.accept(new LinkRewriter());
+            Files.writeString(
+                    folder.resolve(pageName + ".html"),
+                    htmlHeader(pageName) + renderer.render(document));
         }
-        for (var imageName : IMAGE_FILE_NAMES) {
-            try (var inputStream = fileSource.open(imageName)) {
-                Files.write(folder.resolve(imageName), inputStream.readAllBytes());
-            }
+        Files.createDirectories(folder.resolve(IMAGE_FOLDER));
+        for (var fileName : images.fileNames) {
+            Files.write(folder.resolve(fileName), read(fileName));
         }
     }
 
-    private String renderHtml(String pageName) throws IOException {
-        try (var inputStream = fileSource.open(pageName + ".md")) {
-            var markdown = new String(inputStream.readAllBytes(), UTF_8);
-            var document = Parser.builder().extensions(MARKDOWN_EXTENSIONS).build().parse(markdown);
-            document.accept(new LinkRewriter());
-            return htmlHeader(pageName)
-                    + HtmlRenderer.builder()
-                            .extensions(MARKDOWN_EXTENSIONS)
-                            .build()
-                            .render(document);
+    private byte[] read(String fileName) throws IOException {
+        try (var inputStream = fileSource.open(fileName)) {
+            return inputStream.readAllBytes();
         }
     }
 
@@ -170,6 +127,18 @@ public final class HtmlManual {
         <nav><a href="README.html">Contents</a></nav>
         """
                 .formatted(pageName);
+    }
+
+    /// Collects the names of the manual's own images.
+    private static final class ImageCollector extends AbstractVisitor {
+        private final Set<String> fileNames = new TreeSet<>();
+
+        @Override
+        public void visit(Image image) {
+            if (image.getDestination().startsWith(IMAGE_FOLDER)) {
+                fileNames.add(image.getDestination());
+            }
+        }
     }
 
     /// Rewrites links between manual pages to HTML, and turns links to other files into plain

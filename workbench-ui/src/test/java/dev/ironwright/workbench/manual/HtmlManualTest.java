@@ -15,10 +15,11 @@ import java.util.regex.Pattern;
 class HtmlManualTest {
 
     private static final Path DOCS = Path.of("..", "docs");
-    private static final Pattern LINK = Pattern.compile("href=\"([^\":]*)\"");
+    private static final Pattern LINK = Pattern.compile("(?:href|src)=\"([^\":]*)\"");
 
     @Test
-    void manualContainsEveryPageAndHasNoBrokenLinks(@TempDir Path folder) throws IOException {
+    void manualContainsEveryPageAndHasNoBrokenLinksOrImages(@TempDir Path folder)
+            throws IOException {
         new HtmlManual(name -> Files.newInputStream(DOCS.resolve(name))).writeTo(folder);
         try (var files = Files.list(DOCS)) {
             var documents =

@@ -161,8 +161,9 @@ public record TraceOverview(List<Row> rows, String groupField, List<String> grou
     public String describe() {
         int stepCount = rows.size() - 1;
         var steps = TextFormat.formatCount(stepCount, "step");
+        var markedSteps = TextFormat.formatCount(chain().size(), "relevant step");
         return (keyRows().size() == stepCount ? steps : keyRows().size() + " of " + steps)
-                + (chain().isEmpty() ? "" : "; * marks the chain of " + chain().size())
-                + (rows.stream().anyMatch(Row::hasLoss) ? "; ! marks a loss" : "");
+                + (chain().isEmpty() ? "" : "; * marks " + markedSteps)
+                + (rows.stream().anyMatch(Row::hasLoss) ? "; ! marks a removal" : "");
     }
 }
