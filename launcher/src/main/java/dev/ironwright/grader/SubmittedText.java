@@ -3,12 +3,9 @@ package dev.ironwright.grader;
 import dev.ironwright.protocols.loader.TextFile;
 import dev.ironwright.protocols.loader.UndecodableException;
 
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The text of a submitted file, with a note for each adjustment that was needed to grade it.
@@ -25,38 +22,20 @@ record SubmittedText(String text, List<String> adjustmentNotes) {
     }
 
     /// Decodes a file. Unlike a model's author, a student cannot be asked to save the file again,
-    /// so text that is not Unicode is read as Windows-1252. That preserves ASCII code in any
-    /// single-byte encoding.
+    /// so invalid bytes are replaced. An underscore is valid in a comment, a literal and a name.
     ///
     /// @throws UndecodableException if the file is binary
     static SubmittedText decode(byte[] bytes) throws UndecodableException {
         try {
             return new SubmittedText(TextFile.decode(bytes), List.of());
         } catch (UndecodableException e) {
-            var charset = TextFile.encodingOf(bytes).orElseGet(() -> guessEncoding(bytes));
-            var text = new String(bytes, charset).replaceFirst("^\uFEFF", "");
+            var text = TextFile.decodeWithReplacement(bytes).replace('\uFFFD', '_');
             if (text.indexOf('\0') >= 0) {
                 throw e;
             }
-            return new SubmittedText(text, List.of("decoded as " + charset.name()));
+            var note = "bytes that are not UTF-8 replaced with _ from line " + e.line();
+            return new SubmittedText(text, List.of(note));
         }
-    }
-
-    /// Guesses the character encoding: UTF-16 if most bytes at even or at odd positions are
-    /// zero, and Windows-1252 otherwise.
-    private static Charset guessEncoding(byte[] bytes) {
-        if (countZeroBytes(bytes, 1) > bytes.length / 4) {
-            return StandardCharsets.UTF_16LE;
-        }
-        return countZeroBytes(bytes, 0) > bytes.length / 4
-                ? StandardCharsets.UTF_16BE
-                : Charset.forName("windows-1252");
-    }
-
-    private static long countZeroBytes(byte[] bytes, int indexParity) {
-        return IntStream.range(0, bytes.length)
-                .filter(i -> i % 2 == indexParity && bytes[i] == 0)
-                .count();
     }
 
     /// Moves Java source to the package of its starter file, preserving line numbers.
@@ -91,8 +70,13 @@ record SubmittedText(String text, List<String> adjustmentNotes) {
                 : Optional.empty();
     }
 
-    /// Compares with another text, ignoring line endings and surrounding white space.
+    /// Compares with another text, ignoring line endings, surrounding white space and the
+    /// characters that [#decode] may have replaced in one of them.
     boolean isSameAs(String otherText) {
-        return text.strip().lines().toList().equals(otherText.strip().lines().toList());
+        return comparableLines(text).equals(comparableLines(otherText));
+    }
+
+    private static List<String> comparableLines(String text) {
+        return text.strip().replaceAll("[_\\P{ASCII}]+", "_").lines().toList();
     }
 }

@@ -83,11 +83,37 @@ class SubmissionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "windows-1252", "UTF-16", "UTF-16LE", "UTF-16BE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16"})
     void decodesSourceFilesInCommonEncodings(String charset) throws IOException {
         var text = "// Jürgen’s solution\r\n" + CODE;
         var submission = read(Map.of(FILE, text.getBytes(Charset.forName(charset))));
         assertEquals(Map.of(FILE, text), submission.textsByFileName());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"windows-1252", "IBM850"})
+    void replacesInvalidBytesAndKeepsTheCodeAroundThem(String charset) throws IOException {
+        var text = "\n// café\n/* é*/ interface Rules { int größe = 'é'; }";
+        var submission = read(Map.of(FILE, text.getBytes(Charset.forName(charset))));
+        assertEquals(
+                Map.of(FILE, "\n// caf_\n/* _*/ interface Rules { int gr__e = '_'; }"),
+                submission.textsByFileName());
+        assertEquals(
+                "Graded: anna/Rules.java (bytes that are not UTF-8 replaced with _ from line 2)",
+                notes(submission));
+    }
+
+    @Test
+    void copiesInTwoEncodingsAreOneVersion() throws IOException {
+        var text = "// Jürgen\n" + CODE;
+        var submission = read(Map.of("a/" + FILE, text, "b/" + FILE, text.getBytes(ISO_8859_1)));
+        assertEquals(Map.of(), submission.problemsByFileName());
+    }
+
+    @Test
+    void rejectsUtf16WithoutByteOrderMark() throws IOException {
+        var bytes = CODE.getBytes(Charset.forName("UTF-16LE"));
+        assertRejected(read(Map.of(FILE, bytes)), "UTF-16 without a byte-order mark");
     }
 
     @Test

@@ -213,8 +213,8 @@ class GradeTest {
                         .endsWith(
                                 ",,17,Submitted late. Graded:"
                                     + " alpha_LATE_17_901_lab.zip/src/handover (1).java.txt (read"
-                                    + " as HandOver.java; decoded as windows-1252; package"
-                                    + " declaration ignored)"),
+                                    + " as HandOver.java; bytes that are not UTF-8 replaced with _"
+                                    + " from line 1; package declaration ignored)"),
                 rows.get(1));
         assertTrue(rows.get(2).endsWith("is missing,18,Ignored: beta_18_text.html"), rows.get(2));
     }

@@ -1,5 +1,8 @@
 package dev.ironwright.invariants.conform;
 
+import dev.ironwright.protocols.loader.TextFile;
+import dev.ironwright.protocols.loader.UndecodableException;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.ByteArrayOutputStream;
@@ -13,8 +16,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.function.Predicate;
 
-/// Reads the lines of a file that may still be growing, in UTF-8 or UTF-16 with any line ending.
-/// A `Reader` cannot do this, because it fails on a character that is only partly written.
+/// Reads the lines of a file that may still be growing, in UTF-8 or in UTF-16 with a byte-order
+/// mark. A `Reader` cannot do this, because it fails on a character that is only partly written.
 final class LineReader implements Closeable {
 
     /// A log may have any length, but each line is parsed in memory.
@@ -56,12 +59,12 @@ final class LineReader implements Closeable {
 
     /// Returns the next line, or null if there is none yet.
     ///
-    /// @param isComplete accepts the unterminated last line of a growing file
+    /// @param isComplete distinguishes a whole line from one that was only partly written
     @Nullable String next(Predicate<String> isComplete) throws IOException {
         while (!hasEnded) {
             if (unitSize > 0 && scanToNewline()) {
                 lineNumber = ++newlineCount;
-                return takeLine();
+                return takeLine(isComplete);
             }
             if (!refill()) {
                 hasEnded = !isGrowing;
@@ -71,7 +74,7 @@ final class LineReader implements Closeable {
                 }
                 lineNumber = newlineCount + 1;
                 lastTerminator = 0;
-                return takeLine();
+                return takeLine(isComplete);
             }
         }
         return null;
@@ -104,13 +107,8 @@ final class LineReader implements Closeable {
         int count = Math.max(0, in.read(buffer, end, buffer.length - end));
         end += count;
         if (unitSize == 0 && end >= 2) {
-            // A log begins with a byte order mark or an ASCII character.
-            if (buffer[0] == (byte) 0xFE || (buffer[0] == 0 && buffer[1] != 0)) {
-                charset = StandardCharsets.UTF_16BE;
-                lowByteOffset = 1;
-            } else if (buffer[0] == (byte) 0xFF || (buffer[0] != 0 && buffer[1] == 0)) {
-                charset = StandardCharsets.UTF_16LE;
-            }
+            charset = TextFile.encodingOf(Arrays.copyOf(buffer, 2)).orElse(StandardCharsets.UTF_8);
+            lowByteOffset = charset.equals(StandardCharsets.UTF_16BE) ? 1 : 0;
             unitSize = charset.equals(StandardCharsets.UTF_8) ? 1 : 2;
         }
         return count > 0;
@@ -126,18 +124,22 @@ final class LineReader implements Closeable {
         start = index;
     }
 
-    private String takeLine() {
+    private String takeLine(Predicate<String> isComplete) {
         var text = partialLine.toString(charset);
-        // Replacement characters would make different strings equal.
-        if (text.indexOf(0xFFFD) >= 0
-                && text.strip().endsWith("}")
-                && !Arrays.equals(text.getBytes(charset), partialLine.toByteArray())) {
-            throw new UnreadableLogException(
-                    "%s:%s: the line is not valid %s; write the log in UTF-8"
-                            .formatted(path, lineNumber, charset));
+        if (!text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK) {
+            text = text.substring(1);
+        }
+        // Replacement characters would make different strings equal. Only a line that a crash
+        // has truncated may have invalid bytes, because it is skipped.
+        if ((text.indexOf(0xFFFD) >= 0 || text.indexOf(0) >= 0) && isComplete.test(text.trim())) {
+            try {
+                text = TextFile.decode(partialLine.toByteArray(), charset);
+            } catch (UndecodableException e) {
+                throw new UnreadableLogException("%s:%s: %s".formatted(path, lineNumber, e.rule()));
+            }
         }
         partialLine.reset();
-        return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
+        return text;
     }
 
     @Override

@@ -24,6 +24,8 @@ import dev.ironwright.protocols.model.Model;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -231,7 +233,7 @@ class PartialLogsTest {
 
     @Test
     void reportsTheLineOfAnErrorInEveryEncoding() {
-        for (var charset : List.of("UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE")) {
+        for (var charset : List.of("UTF-8", "UTF-16", "x-UTF-16LE-BOM")) {
             for (var error :
                     List.of(
                             "'time':'noon'",
@@ -249,6 +251,20 @@ class PartialLogsTest {
                 assertTrue(thrown.getMessage().contains("a.log:4: invalid"), thrown::getMessage);
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "windows-1252, a.log:2: the byte 0xE9 cannot be decoded",
+        "UTF-16LE, a.log:1: the file contains a zero byte",
+        "UTF-16BE, a.log:1: the file contains a zero byte"
+    })
+    void otherEncodingsAreRejectedWithTheirCause(String charset, String message) {
+        var thrown =
+                assertThrows(
+                        UnreadableLogException.class,
+                        () -> conform("{'action':'Add','level':'é'}\n", charset, 99));
+        assertTrue(thrown.getMessage().contains(message), thrown::getMessage);
     }
 
     @Test

@@ -200,7 +200,9 @@ final class ClusterConfigurationTest {
                         BadConfigurationException.class,
                         () -> ClusterConfiguration.read(file, new EchoCode()));
         assertEquals(
-                "the configuration is not valid UTF-8; convert the file " + file,
+                file
+                        + ":1: the text is neither UTF-8 nor UTF-16 with a byte-order mark; save"
+                        + " the file as UTF-8",
                 error.getMessage());
     }
 

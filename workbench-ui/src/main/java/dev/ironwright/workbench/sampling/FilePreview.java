@@ -1,10 +1,11 @@
 package dev.ironwright.workbench.sampling;
 
+import dev.ironwright.protocols.loader.TextFile;
+import dev.ironwright.protocols.loader.UndecodableException;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -31,9 +32,9 @@ final class FilePreview {
         try {
             return Files.size(file) > MAX_BYTES
                     ? new Content("This file is too large for a preview.", false)
-                    : new Content(Files.readString(file), file.toString().endsWith(".java"));
-        } catch (CharacterCodingException _) {
-            return new Content("This file is not UTF-8 text.", false);
+                    : new Content(TextFile.read(file), file.toString().endsWith(".java"));
+        } catch (UndecodableException e) {
+            return new Content(e.getMessage(), false);
         } catch (IOException _) {
             return new Content(
                     "This file cannot be read. It may have been moved or deleted.", false);

@@ -1,6 +1,5 @@
 package dev.ironwright.workbench.services;
 
-import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 
 import dev.ironwright.operations.files.SafeFileWriter;
@@ -61,9 +60,7 @@ public final class FileSettings implements Settings {
         if (Files.size(file) > MAX_FILE_BYTES) {
             throw new IOException("it exceeds %s MiB".formatted(MAX_FILE_BYTES >> 20));
         }
-        var bytes = Files.readAllBytes(file);
-        var charset = TextFile.encodingOf(bytes).orElse(StandardCharsets.UTF_8);
-        return CharMatcher.is('\uFEFF').trimLeadingFrom(new String(bytes, charset));
+        return TextFile.decodeWithReplacement(Files.readAllBytes(file));
     }
 
     /// Loads each entry separately, because [Properties] stops at a malformed escape.

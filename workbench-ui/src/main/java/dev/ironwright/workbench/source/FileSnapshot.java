@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.source;
 
+import dev.ironwright.protocols.loader.UndecodableException;
 import dev.ironwright.workbench.files.FileText;
 
 import java.io.IOException;
@@ -29,6 +30,8 @@ record FileSnapshot(String fileName, Optional<FileText> text, String readError) 
             return new FileSnapshot(file.toString(), Optional.of(FileText.read(file)), "");
         } catch (NoSuchFileException _) {
             return new FileSnapshot(file.toString(), Optional.empty(), "");
+        } catch (UndecodableException e) {
+            return new FileSnapshot(file.toString(), Optional.empty(), e.getMessage());
         } catch (IOException e) {
             var errorKind = e.getClass().getSimpleName().replace("Exception", "");
             return new FileSnapshot(

@@ -212,7 +212,7 @@ public final class SourceView extends VBox {
     public void jumpTo(String file, int line, int column) {
         if (viewModel.findOpenFile(file).isEmpty()) {
             showNotice.accept(
-                    SourceDiagnostic.fileName(file) + " is not a source of the open model.");
+                    SourceDiagnostic.fileName(file) + " is not open in the editor.");
             return;
         }
         viewModel.showFile(file);

@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.ironwright.protocols.loader.UndecodableException;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 class FileTextTest {
 
@@ -22,26 +25,32 @@ class FileTextTest {
     }
 
     @Test
-    void uneditedLinesKeepTheirLineEndings() {
-        var mixed = FileText.of("one\r\ntwo\nthree\r\nfour\nfive\r\n");
-        assertEquals("one\ntwo\nthree\nfour\nfive\n", mixed.normalizedText());
-        assertEquals(
-                "one\r\ntwo\nTHREE\r\nand\r\nfour\nfive\r\n",
-                mixed.withText("one\ntwo\nTHREE\nand\nfour\nfive\n").rawText());
-        assertEquals("one\r\nfive\r\nsix", mixed.withText("one\nfive\nsix").rawText());
-        assertEquals("", mixed.withText("").rawText());
+    void editedTextGetsTheEndingOfTheFirstLine() {
+        var mixed = FileText.of("one\r\ntwo\nthree\r");
+        assertEquals("one\ntwo\nthree\n", mixed.normalizedText());
+        assertEquals("one\r\nTWO\r\nthree", mixed.withText("one\nTWO\nthree").rawText());
+        assertEquals("a\nb", FileText.of("a").withText("a\nb").rawText());
     }
 
     @Test
-    void latin1AndUtf16FilesKeepTheirEncoding() throws IOException {
-        var latin = FileText.of("caf\u00e9\n".getBytes(StandardCharsets.ISO_8859_1));
-        assertEquals("caf\u00e9\n", latin.normalizedText());
-        assertArrayEquals(
-                "th\u00e9\n".getBytes(StandardCharsets.ISO_8859_1),
-                latin.withText("th\u00e9\n").encodedBytes());
-        assertThrows(IOException.class, () -> latin.withText("a \u2192 b").encodedBytes());
+    void invalidBytesAreRejectedWithOrWithoutByteOrderMark() {
+        for (var mark : List.of("", "\357\273\277")) {
+            var bytes = (mark + "café\n").getBytes(StandardCharsets.ISO_8859_1);
+            assertThrows(UndecodableException.class, () -> FileText.of(bytes));
+        }
+    }
+
+    @Test
+    void halfOfACharacterIsNotSaved() {
+        assertThrows(IOException.class, () -> FileText.of("a").withText("\uD83D").encodedBytes());
+    }
+
+    @Test
+    void utf16FileKeepsItsEncoding() throws IOException {
         var wide = ("\uFEFF" + "a\r\n").getBytes(StandardCharsets.UTF_16LE);
         assertEquals("a\n", FileText.of(wide).normalizedText());
-        assertArrayEquals(wide, FileText.of(wide).withText("a\n").encodedBytes());
+        assertArrayEquals(
+                "\uFEFFé\r\n".getBytes(StandardCharsets.UTF_16LE),
+                FileText.of(wide).withText("é\n").encodedBytes());
     }
 }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -239,6 +240,26 @@ class SourceViewModelTest {
         assertInstanceOf(EditConflict.Unreadable.class, conflict.orElseThrow());
         assertEquals("changed", text());
         assertTrue(Files.isDirectory(file));
+    }
+
+    @Test
+    void fileInALegacyEncodingIsNotEditedUntilItIsConverted() throws IOException {
+        var text = "\n// café\n" + Relays.text();
+        Files.writeString(file, text, StandardCharsets.ISO_8859_1);
+        open(file.toString());
+        var diagnostic = source.diagnosticsProperty().get().getFirst();
+        assertEquals(2, diagnostic.line());
+        assertTrue(diagnostic.message().contains("save it as UTF-8"), diagnostic::message);
+        source.saveAndCompile();
+        settle();
+        assertEquals(List.of(), names());
+        assertEquals(text, Files.readString(file, StandardCharsets.ISO_8859_1));
+
+        Files.writeString(file, text);
+        source.pollForChanges();
+        settle();
+        assertEquals(text, text());
+        assertInstanceOf(CompilationState.Ready.class, source.compilationStateProperty().get());
     }
 
     @Test

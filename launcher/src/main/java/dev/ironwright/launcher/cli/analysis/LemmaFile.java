@@ -140,7 +140,7 @@ final class LemmaFile {
                     path + " is read-only; make it writable, or omit " + OPTION);
         }
         var bytes = Files.readAllBytes(path);
-        var onDisk = new SourceFile(source.name(), TextFile.decode(bytes));
+        var onDisk = new SourceFile(source.name(), TextFile.decode(path, bytes));
         boolean differs = !onDisk.equals(source);
         if (differs
                 && !SavedLemmas.locateIn(onDisk)

@@ -13,7 +13,6 @@ import dev.ironwright.protocols.internal.ClosestName;
 import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.ModelPlace;
-import dev.ironwright.protocols.loader.UndecodableException;
 import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 import dev.ironwright.reports.itf.StoredPaths;
 
@@ -101,7 +100,7 @@ public record ScenarioChoice(Scenario scenario, String modelName) {
     private static String readScenarioText(Path path) throws IOException {
         try {
             return InputFileKind.SCENARIO.read(path);
-        } catch (UndecodableException | InputFileKind.TooLargeException e) {
+        } catch (InputFileKind.TooLargeException e) {
             throw CommandFailure.usageError(
                     "cannot read the scenario %s: %s".formatted(path, e.getMessage()));
         }

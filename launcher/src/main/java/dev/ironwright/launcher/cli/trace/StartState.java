@@ -8,6 +8,7 @@ import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.internal.Shell;
+import dev.ironwright.protocols.loader.UndecodableException;
 import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.reports.TraceTree;
@@ -68,6 +69,8 @@ public record StartState(String traceFileName, OptionalInt stateNumber) {
             throw CommandFailure.usageError(
                     "no such file: " + traceFileName,
                     "Create a scenario with --scenario FILE.scenario.");
+        } catch (UndecodableException e) {
+            throw CommandFailure.usageError(e.getMessage());
         } catch (IOException e) {
             throw CommandFailure.usageError(
                     "cannot read %s: %s".formatted(traceFileName, e.getMessage()));

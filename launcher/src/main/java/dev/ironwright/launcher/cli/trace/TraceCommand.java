@@ -11,6 +11,7 @@ import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.text.ReplayText;
+import dev.ironwright.protocols.loader.UndecodableException;
 import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 import dev.ironwright.reports.TextFormat;
 import dev.ironwright.reports.TraceTree;
@@ -114,6 +115,8 @@ public final class TraceCommand implements Command {
             throw CommandFailure.usageError(
                     "no such file: " + path,
                     "Create a trace with ./ironwright check MODEL --trace" + " FILE.itf.json.");
+        } catch (UndecodableException e) {
+            throw CommandFailure.usageError(e.getMessage());
         } catch (IOException e) {
             throw CommandFailure.usageError("cannot read %s: %s".formatted(path, e.getMessage()));
         }

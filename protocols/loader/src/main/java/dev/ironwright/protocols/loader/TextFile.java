@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /// Reads text files in the encoding given by their byte-order mark, or in UTF-8 if they have
-/// none.
+/// none. No other encoding is guessed, because a wrong guess would silently change the text.
 public final class TextFile {
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
@@ -34,57 +34,70 @@ public final class TextFile {
     ///
     /// @throws UndecodableException if the file is not valid in that encoding
     public static String read(Path file) throws IOException {
-        return decode(Files.readAllBytes(file));
+        return decode(file, Files.readAllBytes(file));
+    }
+
+    /// Like `decode(bytes)`, but an error names the file. For internal use; this member is not
+    /// public API.
+    public static String decode(Path file, byte[] bytes) throws UndecodableException {
+        try {
+            return decode(bytes);
+        } catch (UndecodableException e) {
+            throw new UndecodableException(file, e);
+        }
     }
 
     /// Decodes the bytes of a file, without the byte-order mark. For internal use; this member
     /// is not public API.
     public static String decode(byte[] bytes) throws UndecodableException {
-        var bomEncoding = encodingOf(bytes);
-        var bomLength = bomEncoding.map(charset -> byteOrderMarkOf(charset).length).orElse(0);
-        return decode(bytes, bomLength, bomEncoding.orElse(StandardCharsets.UTF_8));
+        return decode(bytes, encodingOf(bytes).orElse(StandardCharsets.UTF_8));
+    }
+
+    /// Decodes a file, or a part of it, whose encoding is known. For internal use; this member is
+    /// not public API.
+    public static String decode(byte[] bytes, Charset charset) throws UndecodableException {
+        var in = ByteBuffer.wrap(bytes);
+        var out = CharBuffer.allocate(bytes.length);
+        // The decoder stops before the first malformed byte.
+        var result = charset.newDecoder().decode(in, out, true);
+        var text = withoutMark(out.flip().toString());
+        var zeroIndex = text.indexOf('\0');
+        if (zeroIndex >= 0) {
+            throw new UndecodableException(
+                    text.substring(0, zeroIndex),
+                    "the file contains a zero byte, so it is binary or UTF-16 without"
+                            + " a byte-order mark; save it as UTF-8");
+        }
+        if (result.isError()) {
+            throw new UndecodableException(
+                    text,
+                    String.format(
+                            Locale.ROOT,
+                            "the byte 0x%02X cannot be decoded; the file is damaged or uses a"
+                                    + " legacy encoding such as Windows-1252; save it as UTF-8",
+                            in.get()));
+        }
+        return text;
+    }
+
+    /// Decodes a file that must be used even if parts of it are invalid. These become U+FFFD.
+    /// For internal use; this member is not public API.
+    public static String decodeWithReplacement(byte[] bytes) {
+        return withoutMark(new String(bytes, encodingOf(bytes).orElse(StandardCharsets.UTF_8)));
     }
 
     /// The encoding that the byte-order mark at the beginning of a file names.
     public static Optional<Charset> encodingOf(byte[] bytes) {
         return ENCODINGS_WITH_BOM.stream()
                 .filter(charset -> {
-                    var bomBytes = byteOrderMarkOf(charset);
-                    return bytes.length >= bomBytes.length
-                            && Arrays.equals(
-                                    bytes, 0, bomBytes.length, bomBytes, 0, bomBytes.length);
+                    var mark = BYTE_ORDER_MARK.getBytes(charset);
+                    return bytes.length >= mark.length
+                            && Arrays.equals(bytes, 0, mark.length, mark, 0, mark.length);
                 })
                 .findFirst();
     }
 
-    private static byte[] byteOrderMarkOf(Charset charset) {
-        return BYTE_ORDER_MARK.getBytes(charset);
-    }
-
-    private static String decode(byte[] bytes, int startOffset, Charset charset)
-            throws UndecodableException {
-        var in = ByteBuffer.wrap(bytes, startOffset, bytes.length - startOffset);
-        var out = CharBuffer.allocate(bytes.length);
-        // The decoder stops before the first malformed byte.
-        var decodeResult = charset.newDecoder().decode(in, out, true);
-        var text = out.flip().toString();
-        var zeroCharIndex = text.indexOf('\0');
-        if (zeroCharIndex >= 0) {
-            throw new UndecodableException(
-                    text.substring(0, zeroCharIndex),
-                    "the file contains a zero byte, so it is binary or UTF-16 without"
-                            + " a byte-order mark; save it as UTF-8");
-        }
-        if (decodeResult.isError()) {
-            throw new UndecodableException(
-                    text,
-                    String.format(
-                                    Locale.ROOT,
-                                    "the byte 0x%02X cannot be decoded;",
-                                    Byte.toUnsignedInt(bytes[in.position()]))
-                            + " the file is damaged or uses a legacy encoding such as"
-                            + " Windows-1252; save it as UTF-8");
-        }
-        return text;
+    private static String withoutMark(String text) {
+        return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
     }
 }

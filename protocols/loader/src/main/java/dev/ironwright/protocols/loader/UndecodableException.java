@@ -1,21 +1,32 @@
 package dev.ironwright.protocols.loader;
 
 import java.nio.charset.CharacterCodingException;
+import java.nio.file.Path;
 
 /// Thrown when a text file contains bytes that are invalid in its encoding.
 public final class UndecodableException extends CharacterCodingException {
 
     private static final long serialVersionUID = 1;
 
+    private final String location;
     private final int line;
     private final int column;
     private final String problem;
 
-    /// @param precedingText the text up to what cannot be read
+    /// @param precedingText the text up to the first invalid byte
     UndecodableException(String precedingText, String problem) {
         this.line = Math.toIntExact(precedingText.chars().filter(c -> c == '\n').count()) + 1;
         this.column = precedingText.length() - precedingText.lastIndexOf('\n');
+        this.location = "line " + line;
         this.problem = problem;
+    }
+
+    /// Adds the file's name to the message.
+    UndecodableException(Path file, UndecodableException original) {
+        line = original.line;
+        column = original.column;
+        location = file + ", " + original.location;
+        problem = original.problem;
     }
 
     /// Returns the 1-based line of the first invalid byte.
@@ -36,6 +47,6 @@ public final class UndecodableException extends CharacterCodingException {
 
     @Override
     public String getMessage() {
-        return "line %s: %s".formatted(line, problem);
+        return location + ": " + problem;
     }
 }

@@ -6,8 +6,7 @@ import dev.ironwright.runtime.BadConfigurationException;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
+import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -55,23 +54,32 @@ public final class ConfigurationFile {
                 throw new BadConfigurationException(
                         "the configuration exceeds the limit of 1 MiB; check the path " + file);
             }
-            return parse(file, encodingOf(bytes).newDecoder().decode(bytes).toString());
-        } catch (CharacterCodingException e) {
-            throw new BadConfigurationException(
-                    "the configuration is not valid UTF-8; convert the file " + file, e);
+            return parse(file, decode(file, bytes));
         } catch (IOException e) {
             throw new BadConfigurationException(
                     "cannot read the configuration; check the path and permissions of " + file, e);
         }
     }
 
-    /// Returns UTF-16 if the bytes start with a UTF-16 byte order mark, and UTF-8 otherwise.
-    /// Windows PowerShell writes files in UTF-16.
-    private static Charset encodingOf(ByteBuffer bytes) {
+    /// Decodes UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes. This is
+    /// the checker's rule for all input, repeated here because exports do not include the checker.
+    private static String decode(Path file, ByteBuffer bytes) throws BadConfigurationException {
         boolean hasUtf16Mark =
                 bytes.remaining() >= Character.BYTES
                         && (bytes.getChar(0) == 0xFEFF || bytes.getChar(0) == 0xFFFE);
-        return hasUtf16Mark ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        var charset = hasUtf16Mark ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        var decoded = CharBuffer.allocate(bytes.remaining());
+        // The decoder stops before the first malformed byte.
+        boolean isMalformed = charset.newDecoder().decode(bytes, decoded, true).isError();
+        var text = decoded.flip().toString();
+        int end = text.contains("\0") ? text.indexOf('\0') : text.length();
+        if (isMalformed || end < text.length()) {
+            throw new BadConfigurationException(
+                    ("%s:%s: the text is neither UTF-8 nor UTF-16 with a byte-order mark; save"
+                                    + " the file as UTF-8")
+                            .formatted(file, (text.substring(0, end) + ".").lines().count()));
+        }
+        return text;
     }
 
     /// Removes leading and trailing whitespace, including Unicode spaces such as the no-break

@@ -42,7 +42,7 @@ public enum InputFileKind {
             if (in.read() >= 0) {
                 throw new TooLargeException(this);
             }
-            return TextFile.decode(bytes);
+            return TextFile.decode(file, bytes);
         }
     }
 }
