@@ -57,10 +57,10 @@ class OutputTest {
         assertEquals(originalOutput, Files.readString(file));
     }
 
-    /// Earlier releases wrote these files without a checksum.
+    /// Without its checksum, a file cannot be distinguished from one that a user has written.
     @ParameterizedTest
     @CsvSource({"--trace, bug.itf.json", "--scenario, bug.scenario"})
-    void earlierOutputFileIsOverwrittenEvenIfItHasNoChecksum(String option, String name)
+    void otherOutputWithoutChecksumIsOverwrittenOnlyWithForce(String option, String name)
             throws IOException {
         var file = folder.resolve(name);
         assertEquals(FOUND, check(option, file).exit());
@@ -70,8 +70,11 @@ class OutputTest {
                         .replaceFirst("\"ironwright-checksum\":\"\\w+\",", "")
                         .replaceFirst("# ironwright-checksum: .*\\R", "");
         assertNotEquals(originalOutput, withoutChecksum);
-        Files.writeString(file, withoutChecksum);
-        assertEquals(FOUND, check(option, file).exit());
+        var otherOutput = withoutChecksum.replace("die-hard", "other");
+        Files.writeString(file, otherOutput);
+        assertEquals(REFUSED, check(option, file).exit());
+        assertEquals(otherOutput, Files.readString(file));
+        assertEquals(FOUND, check(option, file, "--force").exit());
         assertEquals(originalOutput, Files.readString(file));
     }
 

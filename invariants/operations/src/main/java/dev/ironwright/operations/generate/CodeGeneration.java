@@ -30,7 +30,6 @@ import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.prover.ProofRequest;
 import dev.ironwright.reports.LocalPaths;
 import dev.ironwright.reports.Sentence;
-import dev.ironwright.reports.Severity;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -357,7 +356,7 @@ public record CodeGeneration(
         if (outputOptions.overwritesFiles) {
             project.replaceIn(outputOptions.folder);
         } else {
-            var backupNames = edits.write(project, outputOptions.folder);
+            project.writeTo(outputOptions.folder, edits.files());
             for (var path : edits.files().paths()) {
                 if (path.startsWith(ModelSourceCopy.FOLDER)) {
                     document.addNote(
@@ -367,10 +366,6 @@ public record CodeGeneration(
                                             + " was edited, so it differs from the checked model."
                                             + " Delete it and generate again."));
                 }
-            }
-            for (var backup : backupNames.entrySet()) {
-                var text = "%s (backup in %s)".formatted(backup.getKey(), backup.getValue());
-                document.addNote(new Sentence(Severity.NEUTRAL, "merged: ", text));
             }
         }
     }

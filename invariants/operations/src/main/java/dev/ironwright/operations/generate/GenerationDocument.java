@@ -46,7 +46,6 @@ final class GenerationDocument {
     private final List<Sentence> warnings = new ArrayList<>();
     private final Report report;
     private final HandWritten editedFiles;
-    private final KeptEdits edits;
     private final Optional<TitledTrace> counterexample;
     private Verdict verdict;
     private Optional<Sentence> missingServer = Optional.empty();
@@ -64,7 +63,6 @@ final class GenerationDocument {
         this.report = report;
         verdict = report.verdict();
         editedFiles = edits.files();
-        this.edits = edits;
         new OutdatedEdits(edits)
                 .warnings()
                 .forEach(it -> warnings.add(Sentence.caution("Warning: ", it)));
@@ -420,11 +418,6 @@ final class GenerationDocument {
 
     GenerationResult uncompilableResult(List<String> compileErrors) {
         compileErrors.forEach(out::addCode);
-        if (!edits.updatedTexts().isEmpty()) {
-            out.addText(
-                    "These errors refer to the merge of your edits with an upgrade, which was not"
-                            + " written.");
-        }
         differences().addEditedSources();
         return rejectedResult(
                 "Does not compile: ",

@@ -134,9 +134,8 @@ public record OutputFile(Path path, String optionName, boolean forceOverwrite) {
             var storedText = TextFile.read(path);
             var existingText = LineEndings.normalize(storedText);
             var newText = LineEndings.normalize(FileChecksum.removeChecksum(newContent));
-            return FileChecksum.hasValidChecksum(storedText)
-                    || LegacyFileDetector.isUneditedOutput(existingText)
-                    || existingText.equals(newText);
+            return FileChecksum.hasValidChecksum(storedText) || existingText.equals(newText);
+
         } catch (IOException _) {
             return false;
         }

@@ -3,12 +3,10 @@ package dev.ironwright.protocols.generator;
 import dev.ironwright.protocols.generator.internal.export.Export;
 import dev.ironwright.protocols.generator.internal.tokens.Tokens;
 import dev.ironwright.protocols.generator.parts.Readme;
-import dev.ironwright.protocols.generator.source.Escapes;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Recovers the facts of an export before 0.5.0, which has no [Export#FILE], from its text.
@@ -21,8 +19,6 @@ final class OldExportReader {
             Pattern.compile("clockEpoch\\(\\)\\{returnOptional\\.of\\((\\d{4})\\)");
     private static final Pattern DEFAULTS = Pattern.compile("(?s)\\bPARAMETERS\\s*=.*?\\);\\R");
     private static final Pattern DEFAULT = Pattern.compile("\"([^\"=]+)=([^\"]*)\"");
-    private static final Pattern MODEL_NAME =
-            Pattern.compile("String protocol\\(\\) \\{\\s*return \".*\";");
 
     private OldExportReader() {}
 
@@ -74,35 +70,8 @@ final class OldExportReader {
         return path.substring(SOURCES.length(), path.length() - ".java".length()).replace('/', '.');
     }
 
-    static boolean isServer(String source) {
+    private static boolean isServer(String source) {
         return source.contains("HostCode") && SERVER_HEADER.matcher(source).find();
-    }
-
-    /// Returns a server class with the defaults and the model's name of another version of it.
-    static String withSettingsOf(String server, String otherServer) {
-        var text = withDefaultsOf(server, otherServer);
-        var name = MODEL_NAME.matcher(otherServer);
-        return name.find()
-                ? MODEL_NAME.matcher(text).replaceFirst(Matcher.quoteReplacement(name.group()))
-                : text;
-    }
-
-    /// Returns a server class with the defaults of another version of it.
-    static String withDefaultsOf(String server, String otherServer) {
-        var values = defaultsOf(otherServer);
-        return DEFAULTS.matcher(server)
-                .replaceFirst(it -> Matcher.quoteReplacement(replaceDefaults(it.group(), values)));
-    }
-
-    private static String replaceDefaults(String declaration, Map<String, String> values) {
-        return DEFAULT.matcher(declaration)
-                .replaceAll(match -> {
-                    var value = values.get(match.group(1));
-                    return Matcher.quoteReplacement(
-                            value == null
-                                    ? match.group()
-                                    : Escapes.literal(match.group(1) + "=" + value));
-                });
     }
 
     private static Map<String, String> defaultsOf(String server) {

@@ -247,7 +247,7 @@ record ProjectWriter(Path projectFolder) {
     }
 
     /// Writes through a temporary file, so that readers never see partial contents.
-    static void writeAtomically(Path file, String text) throws IOException {
+    private static void writeAtomically(Path file, String text) throws IOException {
         Files.createDirectories(file.getParent());
         var tempFile = file.resolveSibling(file.getFileName() + ".new");
         try {

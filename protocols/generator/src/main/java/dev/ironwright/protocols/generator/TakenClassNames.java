@@ -1,11 +1,11 @@
 package dev.ironwright.protocols.generator;
 
 import dev.ironwright.protocols.generator.internal.export.Export;
-import dev.ironwright.protocols.generator.internal.merge.ProjectMerge;
+import dev.ironwright.protocols.generator.internal.tokens.SyntaxTrees;
 import dev.ironwright.protocols.generator.internal.tokens.Tokens;
+import dev.ironwright.protocols.loader.TextFile;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -45,11 +45,10 @@ public final class TakenClassNames {
             for (var path : HandWritten.javaFilePaths(folder, "src")) {
                 if (!generatedPaths.contains(path) && CLASS_FILE.matcher(path).matches()) {
                     var text =
-                            new String(
-                                    Files.readAllBytes(folder.resolve(path)),
-                                    StandardCharsets.UTF_8);
+                            TextFile.decodeWithReplacement(
+                                    Files.readAllBytes(folder.resolve(path)));
                     userClasses.addAll(classesAt(Stream.of(path)));
-                    userClasses.addAll(ProjectMerge.classesDeclaredIn(text));
+                    userClasses.addAll(classesDeclaredIn(text));
                 }
             }
         } catch (IOException e) {
@@ -57,6 +56,14 @@ public final class TakenClassNames {
                     "cannot read the generated project in %s: %s".formatted(folder, e.getMessage()),
                     e);
         }
+    }
+
+    /// Returns the qualified names of a file's top-level classes, unless it has a syntax error.
+    private static List<String> classesDeclaredIn(String text) {
+        return SyntaxTrees.parse(text).stream()
+                .flatMap(file -> file.getTypes().stream())
+                .flatMap(type -> type.getFullyQualifiedName().stream())
+                .toList();
     }
 
     private static List<String> classesAt(Stream<String> paths) {

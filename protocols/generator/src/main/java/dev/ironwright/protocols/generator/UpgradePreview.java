@@ -181,9 +181,7 @@ public final class UpgradePreview {
                             .formatted(schemaPath));
         }
         var codec = Export.sourcePathOf(codecClass());
-        if (changesEncoding
-                && edits.files().changed().containsKey(codec)
-                && !edits.updatedTexts().containsKey(codec)) {
+        if (changesEncoding && edits.files().changed().containsKey(codec)) {
             throw new GenerationException(
                     "cannot keep %s, because the types have changed and stored data could be misread; move it away, export again, and repeat your edit"
                             .formatted(codec));

@@ -15,7 +15,7 @@ public final class RepositoryFiles {
     private RepositoryFiles() {}
 
     static String gitignoreText(boolean hasServers) {
-        var buildOutput = "/target/\n\n# Backups from generate --keep\n*.orig\n";
+        var buildOutput = "/target/\n";
         return hasServers
                 ? buildOutput + "\n# The servers' data directories and TLS keys\n/data/\n*.key\n"
                 : buildOutput;

@@ -16,7 +16,7 @@ public final class SampleHistory {
 
     /// Returns a protocol's current code digest followed by the compatible ones, or nothing.
     public static List<String> codeDigests(Class<?> protocolClass) {
-        var digests = read("compatible-code").getProperty(protocolClass.getName(), "");
+        var digests = readCompatibleCode().getProperty(protocolClass.getName(), "");
         return Splitter.on(' ').omitEmptyStrings().splitToList(digests);
     }
 
@@ -27,17 +27,11 @@ public final class SampleHistory {
                 .map(_ -> SharedSources.readResource(path));
     }
 
-    /// Returns the argument for a component that an exported record has gained.
-    public static Optional<String> addedArgument(String recordName, String component) {
-        return Optional.ofNullable(
-                read("added-components").getProperty(recordName + "." + component));
-    }
-
-    private static Properties read(String name) {
+    private static Properties readCompatibleCode() {
         var properties = new Properties();
         try (var in =
                 SampleHistory.class.getResourceAsStream(
-                        "/META-INF/ironwright/" + name + ".properties")) {
+                        "/META-INF/ironwright/compatible-code.properties")) {
             if (in != null) {
                 properties.load(in);
             }
