@@ -1,31 +1,25 @@
 #!/usr/bin/env bash
 # Compares Ironwright's end-to-end run time with SPIN, TLC and the machine's random memory read rate.
-#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--ports FOLDER] [--watch] [--background] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--microraft] [--against BUILD] [--stores] [--idle MODEL] [--spark] [--editor] [--caches …] [--lock …] [--stalls] [--bugs …] [--seeded …] [--lemmas …]
+#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--ports FOLDER] [--tuples] [--large SECONDS] [--growth N] [--servers] [--microraft] [--against BUILD] [--stores] [--spark] [--editor] [--caches …] [--lock …] [--stalls] [--bugs …] [--lemmas …]
 # --only        runs only the workloads whose name contains NAME
 # --repeat      runs per workload; medians are printed (default: 3)
 # --tlc         tla2tools.jar, or another jar with tlc2.TLC: runs TLC too, once, with two workers and its usage statistics off
 # --write       puts the table into docs/benchmarks.md or launcher/benchmarks/README.md
 # --ports       instead, with --tlc: Java ports against their TLA+ originals, whose repositories are cloned in FOLDER; 5 minutes
-# --watch       instead: time to the first and the fourth verdict of "check --watch" and "prove --watch"
-# --background  instead: complete searches with and without the random search; 5 minutes
 # --large       instead: throughput and memory of the large IronRSL and IronKV models, SECONDS each
 # --growth      instead: two-phase-commit with 5 to N resource managers, time and memory for each state
 # --servers     instead: generated servers and MicroRaft; 5 minutes
 # --microraft   instead: only the comparison with MicroRaft, with and without deduplication; 3 minutes
 # --against     instead: IronRSL's throughput against a commit or a built checkout, in five pairs; 3 minutes
 # --stores      instead: IronRSL against Redis and etcd, which must be on the PATH; 3 minutes
-# --idle        instead: CPU use and leader changes of three idle servers of MODEL; 2 minutes
 # --spark       instead: Spark against a local search, with a projection; 3 minutes
-# --start       instead: start-up time of the window and of "list", median of ten; needs no display
 # --editor      instead: hover, completion and replay after a save, on the tutorial's model; needs no display
 # --tuples      instead: incremental against exhaustive invariant evaluation
 # --caches      instead: each claim cache on and off; further arguments go to caches.sh, such as model files
 # --lock        instead: the share of worker time under the tables' lock; further arguments are models, as for --caches
 # --bugs        instead: time to find deep bugs; further arguments go to deep-bugs.sh; 10 minutes
 # --stalls      instead: time to find stalls; a further argument selects rows; 10 minutes
-# --seeded      instead: random search against uniform walks on the seeded bugs that match a pattern; 5 minutes
 # --lemmas      instead: proofs of models without lemmas; further arguments go to lemmas.sh; 30 minutes
-# --allocation  instead: JMH on the hot loop with the allocation profiler
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../.." && pwd)
@@ -33,7 +27,7 @@ root=$(cd "$here/../.." && pwd)
 
 usage() { sed -n '2,/^[^#]/s/^# \{0,1\}//p' "$0"; }
 
-only='' ports='' watch='' background='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' against='' stores='' idle='' start='' spark='' caches='' lock='' editor=''
+only='' ports='' repeat=3 write='' tuples='' large='' growth='' tlc='' servers='' against='' stores='' spark='' caches='' lock='' editor=''
 while [ $# -gt 0 ]; do
   case $1 in
   --only) only=$2 && shift ;;
@@ -41,30 +35,20 @@ while [ $# -gt 0 ]; do
   --peers) shift ;; # was needed for SPIN
   --tlc) tlc=$(cd "$(dirname "$2")" && pwd)/$(basename "$2") && shift ;;
   --ports) ports=$2 && shift ;;
-  --watch) watch=yes ;;
-  --background) background=yes ;;
   --growth) growth=$2 && shift ;;
   --write) write=yes ;;
-  --allocation) allocation=yes ;;
   --tuples) tuples=yes ;;
   --servers) servers=servers ;;
   --microraft) servers=microraft ;;
   --against) against=${2:?give a commit or a built checkout} && shift ;;
   --stores) stores=yes ;;
-  --idle) idle=$2 && shift ;;
   --spark) spark=yes ;;
   --editor) editor=yes ;;
-  --start) start=yes ;;
   --caches) caches=yes && shift && break ;;
   --lock) lock=yes && shift && break ;;
   --bugs) shift && exec "$here/deep-bugs.sh" "$@" ;;
   --stalls) exec "$here/deep-bugs.sh" "${2-}" "$here/stalls.txt" ;;
   --lemmas) shift && exec "$here/lemmas.sh" "$@" ;;
-  --seeded)
-    shift && "$root/ironwright" list >/dev/null
-    exec "$JAVA_HOME/bin/java" "@$root/.mvn/java.options" "@$root/.mvn/collector.options" -Xms256m \
-      -cp "$root/launcher/target/ironwright/ironwright.jar" "$here/src/main/java/dev/ironwright/benchmarks/SeededBugs.java" "$@"
-    ;;
   --large) large=$2 && shift ;;
   -h | --help) usage && exit 0 ;;
   *) usage >&2 && exit 151 ;;
@@ -91,22 +75,6 @@ machine() {
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-
-if [ -n "$start" ]; then
-  "$root/ironwright" list >"$work/list"
-  middle() { sort -n | sed -n 5p; }
-  for _ in 1 2 3 4 5 6 7 8 9 10; do
-    IRONWRIGHT_JAVA_OPTS="-Dglass.platform=Headless -Dprism.order=sw -Dironwright.closes=true -Duser.home=$work" \
-      "$root/ironwright" 2>&1 | sed -n 's/^Drawn after \([0-9]*\) ms.$/\1/p' >>"$work/drawn"
-  done
-  for _ in 1 2 3 4 5 6 7 8 9 10; do
-    begun=$(date +%s%3N)
-    "$root/ironwright" list >"$work/list"
-    echo $(($(date +%s%3N) - begun)) >>"$work/listed"
-  done
-  echo "The window with its library is drawn after $(middle <"$work/drawn") ms, and \"list\" takes $(middle <"$work/listed") ms, $(machine)"
-  exit
-fi
 
 if [ -n "$against" ]; then
   jar=launcher/target/ironwright/ironwright.jar
@@ -146,7 +114,7 @@ if [ -n "$editor" ]; then
   exit
 fi
 
-if [ -n "$allocation$tuples$servers$stores$idle" ]; then
+if [ -n "$tuples$servers$stores" ]; then
   say "Building the benchmarks …"
   "$root/mvnw" -q -f "$root/pom.xml" -Pstart -pl launcher/benchmarks -am package \
     dependency:build-classpath -Dmdep.outputFile=target/classpath >&2
@@ -184,12 +152,6 @@ if [ -n "$stores" ]; then
   } >"$work/report"
   cat "$work/report"
   [ -z "$write" ] || put stores <"$work/report"
-  exit
-fi
-
-if [ -n "$idle" ]; then
-  "$JAVA_HOME/bin/java" -cp "$here/target/start/classes:$(cat "$here/target/classpath")" \
-    dev.ironwright.benchmarks.servers.IdleCluster "$idle"
   exit
 fi
 
@@ -271,11 +233,6 @@ if [ -n "$growth" ]; then
   cat "$work/report"
   [ -z "$write" ] || put growth <"$work/report"
   exit
-fi
-
-if [ -n "$allocation" ]; then
-  exec "$JAVA_HOME/bin/java" -cp "$here/target/start/classes:$(cat "$here/target/classpath")" \
-    org.openjdk.jmh.Main HotLoop -prof gc -f 1 -wi 3 -i 5 -w 1 -r 1
 fi
 
 # name|arguments|distinct|generated|model for SPIN, with its parameters|module for TLC, with its constants
@@ -377,79 +334,6 @@ reads() { # words, threads
 ratio() { awk -v a="$1" -v b="$2" 'BEGIN {printf "%.2f ×", a / b}'; }
 
 "$root/ironwright" list >/dev/null # builds what is missing
-
-watched() { # model, command; prints the seconds to the first verdict, and from the third save to its verdict
-  cp "$1" "$work/original"
-  rm -f "$work/verdicts" && mkfifo "$work/verdicts"
-  begun=$(date +%s%3N)
-  "$root/ironwright" "$2" "$1" --watch --format json >"$work/verdicts" 2>"$work/err" </dev/null &
-  for save in 0 1 2 3; do
-    if [ $save != 0 ]; then
-      sleep 1
-      begun=$(date +%s%3N)
-      sed "s/skip(\"/&$save/" "$work/original" >"$1"
-    fi
-    read -r -t 60 verdict && [[ $verdict == *'"distinctStates"'* || $verdict == *'"verdict":"proved"'* ]] || { kill $! && cat "$work/err" >&2 && exit 1; }
-    took[save]=$(($(date +%s%3N) - begun))
-  done <"$work/verdicts"
-  kill $! && { wait $! || true; }
-  cp "$work/original" "$1"
-  awk -v a="${took[0]}" -v b="${took[3]}" 'BEGIN {printf "%.2f %.2f 0\n", a / 1000, b / 1000}'
-}
-
-if [ -n "$watch" ]; then
-  mkdir "$work"/{Ticket,Hermes,TicketRing,QuorumLease}
-  first_listing() { awk '/^```java/ {inside = 1; next} inside && /^```/ {exit} inside' "$root/docs/$1"; }
-  first_listing getting-started.md >"$work/Ticket/Ticket.java"
-  first_listing proofs.md >"$work/TicketRing/TicketRing.java"
-  cp "$root/samples/proofs/QuorumLease.java" "$work/QuorumLease"
-  cp "$root/launcher/system-tests/src/test/resources/ports/Hermes.java" "$work/Hermes"
-  {
-    echo '| command | first verdict | fourth verdict |'
-    echo '|---|---:|---:|'
-    for run in 'check Ticket' 'check Hermes' 'prove TicketRing' 'prove QuorumLease'; do
-      read -r command name <<<"$run"
-      for _ in $(seq "$repeat"); do watched "$work/$name/$name.java" "$command"; done >"$work/1"
-      medians "$work/1" | awk -v run="$run" '{print "| `" run ".java` | " $1 " s | " $2 " s |"}'
-    done
-    echo
-    echo "Medians of $repeat runs. Measured with \`./ironwright bench --watch\`"
-    machine
-  } >"$work/report"
-  cat "$work/report"
-  [ -z "$write" ] || put watch <"$work/report"
-  exit
-fi
-
-if [ -n "$background" ]; then
-  {
-    echo '| search | without | with | ratio |'
-    echo '|---|---:|---:|---:|'
-    while IFS='|' read -r distinct arguments; do
-      case $arguments in *"$only"*) ;; *) continue ;; esac
-      rm -f "$work"/[12]
-      # shellcheck disable=SC2086 # the arguments are words
-      for _ in $(seq "$repeat"); do
-        ours 2 "$work/1" "$distinct" '' $arguments --symmetry off --random-search off
-        ours 2 "$work/2" "$distinct" '' $arguments --symmetry off
-      done
-      read -r without _ < <(medians "$work/1")
-      read -r with _ < <(medians "$work/2")
-      echo "| \`$arguments\` | $without s | $with s | $(ratio "$with" "$without") |"
-    done <<'END'
-2192025|viewstamped-replication
-8220065|paxos-votes --set acceptors=3 --set values=2 --set maxBallot=3
-10340352|two-phase-commit --set resourceManagers=9
-9917563|lamport-mutex --set lastTime=11
-END
-    echo
-    echo "Medians of $repeat alternating runs, with two workers. Measured with \`./ironwright bench --background\`"
-    machine
-  } >"$work/report"
-  cat "$work/report"
-  [ -z "$write" ] || put background <"$work/report"
-  exit
-fi
 
 if [ -n "$ports" ]; then
   [ -n "$tlc" ] || { say "--ports needs TLC. Add --tlc tla2tools.jar." && exit 151; }
