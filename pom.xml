@@ -71,11 +71,11 @@
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <ikonli.version>12.4.0</ikonli.version>
+    <java-diff-utils.version>4.12</java-diff-utils.version>
     <javafx.version>26.0.2</javafx.version>
     <javaparser.version>3.28.2</javaparser.version>
     <jedis.version>8.0.2</jedis.version>
     <jimfs.version>1.3.1</jimfs.version>
-    <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
@@ -295,6 +295,11 @@
         <artifactId>gson</artifactId>
         <version>${gson.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.github.java-diff-utils</groupId>
+        <artifactId>java-diff-utils</artifactId>
+        <version>${java-diff-utils.version}</version>
+      </dependency>
 
       <dependency>
         <groupId>org.openjfx</groupId>
@@ -348,11 +353,6 @@
         <groupId>org.apache.spark</groupId>
         <artifactId>spark-core_2.13</artifactId>
         <version>${spark.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-core</artifactId>
-        <version>${jmh.version}</version>
       </dependency>
 
       <dependency>

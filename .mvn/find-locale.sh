@@ -2,8 +2,5 @@
 # The JVM reads arguments and the names of files in the locale's encoding, so ASCII would corrupt other characters.
 
 case $(locale charmap 2>/dev/null) in
-'' | ANSI_X3.4-1968 | US-ASCII | ASCII)
-  LC_ALL=$(locale -a 2>/dev/null | grep -iE '^(C|en_[A-Z]+)\.utf-?8$' | head -n 1)
-  export LC_ALL="${LC_ALL:-C.UTF-8}"
-  ;;
+'' | ANSI_X3.4-1968 | US-ASCII | ASCII) export LC_ALL=C.UTF-8 ;;
 esac

@@ -3,7 +3,6 @@
 #     options  the folder with the JVM option files
 #     command  the program name shown in messages
 #     caches   the folder with the start-up caches
-#     user_jdk JAVA_HOME as the user's shell has it
 
 # --memory sets the heap limit. The search keeps the heap plus the visited set within it.
 first=-Xms256m
@@ -55,4 +54,4 @@ if [ -f "$cache" ] && read -r place 2>/dev/null <"$caches/ironwright.place" && [
 fi
 # shellcheck disable=SC2086 # options are words
 exec "$java" "@$options/java.options" ${collector:+"$collector"} $pages $first $most $compiler \
-  "-Dironwright.user.jdk=$user_jdk" "-Dironwright.command=$command" ${IRONWRIGHT_JAVA_OPTS-} "$@"
+  "-Dironwright.command=$command" ${IRONWRIGHT_JAVA_OPTS-} "$@"

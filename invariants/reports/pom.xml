@@ -30,6 +30,10 @@
       <artifactId>ironwright-mutator</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.github.java-diff-utils</groupId>
+      <artifactId>java-diff-utils</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-explorer</artifactId>
       <version>${project.version}</version>

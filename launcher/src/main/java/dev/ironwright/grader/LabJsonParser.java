@@ -1,267 +1,247 @@
 package dev.ironwright.grader;
 
+import static java.util.Objects.requireNonNullElse;
+
+import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.internal.Spaces;
 import dev.ironwright.reports.options.OptionException;
 import dev.ironwright.reports.options.OptionValueParser;
 
+import org.jspecify.annotations.Nullable;
+
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.TreeMap;
 
 /// Parses and validates `lab.json`, the definition of a course exercise.
 final class LabJsonParser {
 
-    private static final String QUESTIONS_KEY = "questions";
-    private static final String EXECUTION_KEY = "execution";
-    private static final String MODEL_KEY = "model";
-    private static final String CLAIM_KEY = "claim";
-    private static final String BUGS_KEY = "bugs";
-    private static final String CORRECT_VARIANTS_KEY = "right";
-    private static final String WALKS_KEY = "walks";
-    private static final String RULES_KEY = "rules";
+    private static final Gson GSON = new Gson();
     private static final int MAX_POINTS = 1_000_000;
 
+    /// The components of these records are the permitted keys. Numbers are read as strings,
+    /// because they may be written like the values of options.
+    private record Lab(
+            @Nullable String title,
+            @Nullable List<String> files,
+            @Nullable List<JsonElement> levels) {}
+
+    private record Level(
+            @Nullable String name,
+            @Nullable String points,
+            @Nullable String questions,
+            @Nullable String execution,
+            @Nullable String model,
+            @Nullable String claim,
+            @Nullable List<String> bugs,
+            @Nullable List<String> right,
+            @Nullable List<JsonElement> walks,
+            @Nullable List<String> rules,
+            @Nullable JsonElement hidden,
+            @Nullable JsonElement bounds,
+            @Nullable String time,
+            @Nullable String depth,
+            @Nullable JsonElement hints) {}
+
+    private record Walks(
+            @Nullable JsonElement bounds, @Nullable String count, @Nullable String depth) {}
+
     private final String fileName;
-    private final JsonObject labObject;
+    private final Lab lab;
 
     LabJsonParser(String fileName, String text) {
         this.fileName = fileName;
         try {
-            this.labObject =
-                    asObject(
-                            "the file",
-                            JsonParser.parseString(Spaces.normalizeOutsideQuotes(text)));
+            var json = JsonParser.parseString(Spaces.normalizeOutsideQuotes(text));
+            lab = bind("the file", json, Lab.class);
         } catch (JsonParseException e) {
-            throw invalidValueError("the file", "JSON: " + e.getMessage());
+            throw invalid("the file", "JSON: " + e.getMessage());
         }
-        rejectUnknownKeys(labObject, Set.of("title", "files", "levels"));
     }
 
     String title() {
-        return readString(labObject, "title");
+        return given("title", lab.title);
     }
 
     List<String> requiredFileNames() {
-        var fileNames = readStringList(labObject, "files");
-        if (fileNames.isEmpty()) {
-            throw invalidValueError("files", "a non-empty list of the files that students submit");
-        }
-        return fileNames;
+        return nonEmpty("files", lab.files, "the files that students submit");
     }
 
     List<LabLevel> levels() {
-        var levels = readArray(labObject, "levels").stream().map(this::parseLevel).toList();
-        if (levels.isEmpty()) {
-            throw invalidValueError("levels", "a non-empty list of levels");
-        }
-        return levels;
+        return Values.map(
+                nonEmpty("levels", lab.levels, "levels"),
+                json -> levelOf(bind("levels", json, Level.class)));
     }
 
-    private LabLevel parseLevel(JsonElement element) {
-        var levelObject = asObject("levels", element);
-        rejectUnknownKeys(
-                levelObject,
-                Set.of(
-                        "name",
-                        "points",
-                        QUESTIONS_KEY,
-                        EXECUTION_KEY,
-                        MODEL_KEY,
-                        CLAIM_KEY,
-                        BUGS_KEY,
-                        CORRECT_VARIANTS_KEY,
-                        WALKS_KEY,
-                        RULES_KEY,
-                        "hidden",
-                        "bounds",
-                        "time",
-                        "depth",
-                        "hints"));
+    private LabLevel levelOf(Level level) {
+        if (level.hidden != null && !(level.hidden instanceof JsonPrimitive it && it.isBoolean())) {
+            throw invalid("hidden", "true or false");
+        }
         return new LabLevel(
-                readString(levelObject, "name"),
-                readPositiveInt(levelObject, "points", MAX_POINTS),
-                parseTask(levelObject),
-                Optional.ofNullable(levelObject.get("hidden")).map(this::parseHidden).orElse(false),
-                parseBoundConfigurations(levelObject),
-                parseTimeLimit(levelObject),
-                optionalPositiveInt(levelObject, "depth", Integer.MAX_VALUE),
-                optionalStringMap(levelObject, "hints"));
+                given("name", level.name),
+                count("points", given("points", level.points), MAX_POINTS),
+                taskOf(level),
+                level.hidden != null && level.hidden.getAsBoolean(),
+                configurationsOf(level),
+                timeLimit(requireNonNullElse(level.time, "10s")),
+                optionalCount("depth", level.depth, Integer.MAX_VALUE),
+                stringMap("hints", level.hints));
     }
 
-    /// Returns the sets of model parameters with which one level of a lab assignment is
-    /// checked. They are read from the level's `bounds` field, which is either one JSON object
-    /// or an array of objects.
-    private List<Map<String, String>> parseBoundConfigurations(JsonObject levelObject) {
-        if (!(levelObject.get("bounds") instanceof JsonArray boundsArray)) {
-            return List.of(optionalStringMap(levelObject, "bounds"));
+    /// The key `bounds` has either one configuration or a list of them.
+    private List<Map<String, String>> configurationsOf(Level level) {
+        if (!(level.bounds instanceof JsonArray configurations)) {
+            return List.of(stringMap("bounds", level.bounds));
         }
-        if (levelObject.has(QUESTIONS_KEY) || levelObject.has(EXECUTION_KEY)) {
-            throw invalidValueError(
-                    "bounds", "a single JSON object in a level that replays a scenario");
+        if (level.questions != null || level.execution != null) {
+            throw invalid("bounds", "a single JSON object in a level that replays a scenario");
         }
-        if (boundsArray.isEmpty()) {
-            throw invalidValueError("bounds", "a JSON object or a non-empty list of objects");
+        if (configurations.isEmpty()) {
+            throw invalid("bounds", "a JSON object or a non-empty list of objects");
         }
-        return boundsArray.asList().stream()
-                .map(boundsElement -> stringMap("bounds", boundsElement))
-                .toList();
+        return Values.map(configurations.asList(), json -> stringMap("bounds", json));
     }
 
-    private StudentTask parseTask(JsonObject levelObject) {
-        if (Stream.of(QUESTIONS_KEY, BUGS_KEY, EXECUTION_KEY).anyMatch(levelObject::has)
-                && Stream.of(WALKS_KEY, RULES_KEY).anyMatch(levelObject::has)) {
-            throw invalidValueError(
+    private StudentTask taskOf(Level level) {
+        if ((level.questions != null || level.bugs != null || level.execution != null)
+                && (level.walks != null || level.rules != null)) {
+            throw invalid(
                     "walks and rules", "omitted from a level with questions, bugs or an execution");
         }
-        if (levelObject.has(QUESTIONS_KEY)) {
-            return new StudentTask.QuestionsTask(readScenarioFileName(levelObject, QUESTIONS_KEY));
+        if (level.questions != null) {
+            return new StudentTask.QuestionsTask(submittedScenario("questions", level.questions));
         }
-        if (levelObject.has(BUGS_KEY)) {
-            var bugNames = readStringList(levelObject, BUGS_KEY);
-            if (bugNames.isEmpty()) {
-                throw invalidValueError(BUGS_KEY, "a non-empty list of seeded bug names");
-            }
+        if (level.bugs != null) {
             return new StudentTask.ClaimsTask(
-                    bugNames,
-                    levelObject.has(CORRECT_VARIANTS_KEY)
-                            ? readStringList(levelObject, CORRECT_VARIANTS_KEY)
-                            : List.of());
+                    nonEmpty("bugs", level.bugs, "seeded bug names"), orEmpty(level.right));
         }
-        if (levelObject.has(EXECUTION_KEY)) {
+        if (level.execution != null) {
             return new StudentTask.ExecutionTask(
-                    readScenarioFileName(levelObject, EXECUTION_KEY),
-                    readString(levelObject, MODEL_KEY),
-                    levelObject.has(CLAIM_KEY)
-                            ? Optional.of(readString(levelObject, CLAIM_KEY))
-                            : Optional.empty());
+                    submittedScenario("execution", level.execution),
+                    given("model", level.model),
+                    Optional.ofNullable(level.claim));
         }
         return new StudentTask.ModelTask(
-                levelObject.has(WALKS_KEY)
-                        ? readArray(levelObject, WALKS_KEY).stream().map(this::parseWalks).toList()
-                        : List.of(),
-                levelObject.has(RULES_KEY) ? readStringList(levelObject, RULES_KEY) : List.of());
+                Values.map(orEmpty(level.walks), this::walksOf), orEmpty(level.rules));
     }
 
-    private LevelWalks parseWalks(JsonElement element) {
-        var walksObject = asObject("each entry of walks", element);
-        rejectUnknownKeys(walksObject, Set.of("bounds", "count", "depth"));
+    private LevelWalks walksOf(JsonElement json) {
+        var walks = bind("each entry of walks", json, Walks.class);
         return new LevelWalks(
-                optionalStringMap(walksObject, "bounds"),
-                optionalPositiveInt(walksObject, "count", LevelWalks.DEFAULT_COUNT),
-                optionalPositiveInt(walksObject, "depth", LevelWalks.DEFAULT_DEPTH));
+                stringMap("bounds", walks.bounds),
+                optionalCount("count", walks.count, LevelWalks.DEFAULT_COUNT),
+                optionalCount("depth", walks.depth, LevelWalks.DEFAULT_DEPTH));
     }
 
-    private int optionalPositiveInt(JsonObject parent, String key, int defaultValue) {
-        return parent.has(key) ? readPositiveInt(parent, key, Integer.MAX_VALUE) : defaultValue;
-    }
-
-    /// Reads the name of a scenario file from the JSON field `key`. The name must be one of
-    /// the files that students are required to submit.
-    private String readScenarioFileName(JsonObject levelObject, String key) {
-        var name = readString(levelObject, key);
+    private String submittedScenario(String key, String name) {
         if (!FileNames.hasExtension(name, ".scenario") || !requiredFileNames().contains(name)) {
-            throw invalidValueError(key, "a .scenario file that is also listed in `files`");
+            throw invalid(key, "a .scenario file that is also listed in `files`");
         }
         return name;
     }
 
-    private int readPositiveInt(JsonObject levelObject, String key, int max) {
+    private int optionalCount(String key, @Nullable String text, int defaultValue) {
+        return text == null ? defaultValue : count(key, text, Integer.MAX_VALUE);
+    }
+
+    private int count(String key, String text, int max) {
         try {
-            return Math.toIntExact(
-                    OptionValueParser.parseCount(key, readString(levelObject, key), max));
+            return Math.toIntExact(OptionValueParser.parseCount(key, text, max));
         } catch (OptionException _) {
-            throw invalidValueError(key, "a whole number, at least 1");
+            throw invalid(key, "a whole number, at least 1");
         }
     }
 
-    private Duration parseTimeLimit(JsonObject levelObject) {
+    private Duration timeLimit(String text) {
         try {
-            return levelObject.has("time")
-                    ? OptionValueParser.parseDuration("time", readString(levelObject, "time"))
-                    : Duration.ofSeconds(10);
+            return OptionValueParser.parseDuration("time", text);
         } catch (OptionException e) {
-            throw invalidValueError("time", e.reason());
+            throw invalid("time", e.reason());
         }
     }
 
-    private boolean parseHidden(JsonElement element) {
-        if (element.isJsonPrimitive() && element.getAsJsonPrimitive().isBoolean()) {
-            return element.getAsBoolean();
+    private Map<String, String> stringMap(String key, @Nullable JsonElement json) {
+        var strings = new LinkedHashMap<String, String>();
+        if (json != null) {
+            asObject(key, json).asMap().forEach((name, it) -> strings.put(name, asString(key, it)));
         }
-        throw invalidValueError("hidden", "true or false");
+        return strings;
     }
 
-    private Map<String, String> optionalStringMap(JsonObject levelObject, String key) {
-        return levelObject.has(key) ? stringMap(key, levelObject.get(key)) : Map.of();
-    }
-
-    private Map<String, String> stringMap(String key, JsonElement element) {
-        var stringsByKey = new LinkedHashMap<String, String>();
-        asObject(key, element)
-                .entrySet()
-                .forEach(member ->
-                        stringsByKey.put(member.getKey(), asString(key, member.getValue())));
-        return stringsByKey;
-    }
-
-    private List<String> readStringList(JsonObject parent, String key) {
-        return readArray(parent, key).stream().map(element -> asString(key, element)).toList();
-    }
-
-    private List<JsonElement> readArray(JsonObject parent, String key) {
-        var value = parent.get(key);
-        if (value == null || !value.isJsonArray()) {
-            throw invalidValueError(key, "a list");
+    /// Gson ignores unknown keys and accepts nulls, so the keys and values are checked first.
+    private <T extends Record> T bind(String what, JsonElement json, Class<T> type) {
+        var typesByKey = new TreeMap<String, Type>();
+        for (var component : type.getRecordComponents()) {
+            typesByKey.put(component.getName(), component.getGenericType());
         }
-        return new ArrayList<>(value.getAsJsonArray().asList());
+        asObject(what, json)
+                .asMap()
+                .forEach((key, value) -> {
+                    var valueType = typesByKey.get(key);
+                    if (valueType == null) {
+                        throw invalid(key, "one of the keys " + typesByKey.keySet());
+                    } else if (valueType == String.class) {
+                        var _ = asString(key, value);
+                    } else if (valueType instanceof ParameterizedType list) {
+                        if (!value.isJsonArray()) {
+                            throw invalid(key, "a list");
+                        }
+                        if (list.getActualTypeArguments()[0] == String.class) {
+                            value.getAsJsonArray().forEach(it -> asString(key, it));
+                        }
+                    }
+                });
+        return GSON.fromJson(json, type);
     }
 
-    private String readString(JsonObject parent, String key) {
-        var value = parent.get(key);
+    private String asString(String key, JsonElement json) {
+        if (!json.isJsonPrimitive()) {
+            throw invalid(key, "a string, number or boolean");
+        }
+        return json.getAsString();
+    }
+
+    private JsonObject asObject(String key, JsonElement json) {
+        if (!json.isJsonObject()) {
+            throw invalid(key, "a JSON object");
+        }
+        return json.getAsJsonObject();
+    }
+
+    private String given(String key, @Nullable String value) {
         if (value == null) {
-            throw invalidValueError(key, "given");
+            throw invalid(key, "given");
         }
-        return asString(key, value);
+        return value;
     }
 
-    private String asString(String key, JsonElement element) {
-        if (!element.isJsonPrimitive()) {
-            throw invalidValueError(key, "a string, number or boolean");
+    private <T> List<T> nonEmpty(String key, @Nullable List<T> list, String elements) {
+        if (list == null || list.isEmpty()) {
+            throw invalid(key, "a non-empty list of " + elements);
         }
-        return element.getAsString();
+        return List.copyOf(list);
     }
 
-    private JsonObject asObject(String key, JsonElement element) {
-        if (!element.isJsonObject()) {
-            throw invalidValueError(key, "a JSON object");
-        }
-        return element.getAsJsonObject();
+    private static <T> List<T> orEmpty(@Nullable List<T> list) {
+        return list == null ? List.of() : List.copyOf(list);
     }
 
-    private void rejectUnknownKeys(JsonObject object, Set<String> knownKeys) {
-        for (var key : object.keySet()) {
-            if (!knownKeys.contains(key)) {
-                throw invalidValueError(
-                        key, "one of the keys " + knownKeys.stream().sorted().toList());
-            }
-        }
-    }
-
-    private LabException invalidValueError(String key, String expectedDescription) {
+    private LabException invalid(String key, String expected) {
         return new LabException(
-                "invalid lab definition in %s: %s must be %s"
-                        .formatted(fileName, key, expectedDescription));
+                "invalid lab definition in %s: %s must be %s".formatted(fileName, key, expected));
     }
 }

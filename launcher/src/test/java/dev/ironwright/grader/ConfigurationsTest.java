@@ -59,6 +59,28 @@ class ConfigurationsTest {
             delimiter = '|',
             textBlock =
                     """
+                    hiden: true          | hiden must be one of the keys [bounds, bugs, claim,
+                    hidden: "yes"        | hidden must be true or false
+                    hidden: null         | hidden must be true or false
+                    depth: null          | depth must be a string, number or boolean
+                    depth: 1.5           | depth must be a whole number, at least 1
+                    rules: "A"           | rules must be a list
+                    rules: [null]        | rules must be a string, number or boolean
+                    bugs: []             | bugs must be a non-empty list of seeded bug names
+                    walks: [null]        | each entry of walks must be a JSON object
+                    walks: [{steps: 1}]  | steps must be one of the keys [bounds, count, depth]
+                    hints: ["a"]         | hints must be a JSON object
+                    """)
+    void malformedKeyIsNamed(String keys, String expected) {
+        var thrown = assertThrows(LabException.class, () -> level(keys));
+        assertTrue(thrown.getMessage().contains("lab.json: " + expected), thrown::getMessage);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
                     bounds: []                            | a JSON object or a non-empty list of objects
                     bounds: [3]                           | a JSON object
                     bounds: [{}], questions: "a.scenario" | a single JSON object in a level that replays a scenario

@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.estimate;
 
 import dev.ironwright.explorer.ids.StableHash;
+import dev.ironwright.explorer.internal.simulation.DistinctCounter;
 import dev.ironwright.explorer.tables.Tables;
 
 import java.util.ArrayList;
@@ -14,11 +15,14 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 /// by counting the states that remain distinct when it is ignored.
 public final class StateCountFactors {
 
+    /// The sample of each counter, which estimates larger counts with an error of about 1%.
+    private static final int SAMPLE_SIZE = 16_000;
+
     private final Tables transitionTables;
     private final AtomicReferenceArray<FieldOmittingHasher> hashersBySlot;
     private final Map<String, Integer> fieldIndices = new LinkedHashMap<>();
-    private final HyperLogLog allStatesSketch = new HyperLogLog();
-    private volatile List<HyperLogLog> sketchesWithoutField = List.of();
+    private final DistinctCounter allStatesSketch = new DistinctCounter(SAMPLE_SIZE);
+    private volatile List<DistinctCounter> sketchesWithoutField = List.of();
 
     public StateCountFactors(Tables transitionTables) {
         this.transitionTables = transitionTables;
@@ -42,9 +46,10 @@ public final class StateCountFactors {
             }
         }
         for (int fieldIndex = 0; fieldIndex < omissionDeltas.length; fieldIndex++) {
-            sketches.get(fieldIndex).add(StableHash.mix(stateHash + omissionDeltas[fieldIndex]));
+            sketches.get(fieldIndex)
+                    .addConcurrently(StableHash.mix(stateHash + omissionDeltas[fieldIndex]));
         }
-        allStatesSketch.add(StableHash.mix(stateHash));
+        allStatesSketch.addConcurrently(StableHash.mix(stateHash));
     }
 
     private FieldOmittingHasher hasherOf(int slot) {
@@ -57,7 +62,7 @@ public final class StateCountFactors {
         return hashersBySlot.get(slot);
     }
 
-    /// Returns the index of the HyperLogLog counter that counts distinct states while ignoring
+    /// Returns the index of the counter that counts distinct states while ignoring
     /// the named field or message type. A missing counter is created as a copy of the counter
     /// of all states, because the field did not occur in any earlier state.
     private int fieldIndexOf(String fieldName) {
@@ -66,10 +71,8 @@ public final class StateCountFactors {
             if (cachedIndex != null) {
                 return cachedIndex;
             }
-            var sketch = new HyperLogLog();
-            sketch.addAll(allStatesSketch);
             var extendedSketches = new ArrayList<>(sketchesWithoutField);
-            extendedSketches.add(sketch);
+            extendedSketches.add(allStatesSketch.copy());
             sketchesWithoutField = List.copyOf(extendedSketches);
             fieldIndices.put(fieldName, extendedSketches.size() - 1);
             return extendedSketches.size() - 1;
@@ -80,15 +83,11 @@ public final class StateCountFactors {
     public Map<String, Double> factorsByField() {
         var factorsByField = new TreeMap<String, Double>();
         synchronized (fieldIndices) {
-            double distinctStateCount = allStatesSketch.estimateDistinctCount();
+            double distinctStateCount = (double) allStatesSketch.count();
             fieldIndices.forEach((fieldName, fieldIndex) -> {
                 double factor =
                         distinctStateCount
-                                / Math.max(
-                                        1,
-                                        sketchesWithoutField
-                                                .get(fieldIndex)
-                                                .estimateDistinctCount());
+                                / Math.max(1, sketchesWithoutField.get(fieldIndex).count());
                 factorsByField.put(fieldName, Math.max(1, factor));
             });
         }

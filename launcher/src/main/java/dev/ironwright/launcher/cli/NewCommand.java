@@ -105,11 +105,9 @@ final class NewCommand implements Command {
     }
 
     private static void printJdkAdvice(Console console) {
-        if (!DefaultJdk.current().canBuildProjects()) {
-            console.print("Maven needs JDK " + DefaultJdk.REQUIRED_RELEASE + ". To select it:");
-            javaHomeLines(Shell.current(), System.getProperty("java.home")).forEach(console::print);
-            console.print("");
-        }
+        console.print("Maven needs JDK 25. If that is not your default JDK, select it:");
+        javaHomeLines(Shell.current(), System.getProperty("java.home")).forEach(console::print);
+        console.print("");
     }
 
     /// Returns the lines that show how to set `JAVA_HOME`. Windows' shells share no syntax for it.

@@ -1,6 +1,8 @@
 package dev.ironwright.workbench.source;
 
-import dev.ironwright.reports.LineDiff;
+import com.github.difflib.DiffUtils;
+import com.github.difflib.UnifiedDiffUtils;
+
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.platform.Shortcut;
@@ -18,7 +20,9 @@ import javafx.util.Subscription;
 
 import org.kordamp.ikonli.feather.Feather;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// A bar above the editor that reports a conflicting external change and offers resolutions.
 final class EditConflictView extends VBox {
@@ -131,11 +135,20 @@ final class EditConflictView extends VBox {
 
     private void toggleDiff(OpenFile file, String diskText) {
         if (!getChildren().remove(diffArea)) {
-            var diffText = LineDiff.formatDiff(diskText, file.textProperty().get());
+            var diffText = unifiedDiff(diskText, file.textProperty().get());
             diffArea.setText("- on disk   + here\n\n" + diffText);
             diffArea.setPrefRowCount(Math.min(MAX_DIFF_ROWS, 2 + (int) diffText.lines().count()));
             getChildren().add(diffArea);
         }
+    }
+
+    /// Returns the changes with two lines of context, without the header that names the files.
+    private static String unifiedDiff(String oldText, String newText) {
+        var oldLines = List.of(oldText.split("\n", -1));
+        var patch = DiffUtils.diff(oldLines, List.of(newText.split("\n", -1)));
+        return UnifiedDiffUtils.generateUnifiedDiff("", "", oldLines, patch, 2).stream()
+                .skip(2)
+                .collect(Collectors.joining("\n"));
     }
 
     private static Button createButton(String id, String text, Runnable action) {

@@ -211,8 +211,7 @@ public final class SourceView extends VBox {
     /// Shows a file and moves the caret to this location, or reports that the file is not open.
     public void jumpTo(String file, int line, int column) {
         if (viewModel.findOpenFile(file).isEmpty()) {
-            showNotice.accept(
-                    SourceDiagnostic.fileName(file) + " is not open in the editor.");
+            showNotice.accept(SourceDiagnostic.fileName(file) + " is not open in the editor.");
             return;
         }
         viewModel.showFile(file);

@@ -1,20 +1,41 @@
 package dev.ironwright.explorer.internal.simulation;
 
-/// Counts distinct, well-mixed hashes in bounded memory. The count is exact up to [#CAPACITY], and
+/// Counts distinct, well-mixed hashes in bounded memory. The count is exact up to the capacity, and
 /// estimated from a sample beyond that. It does not depend on the order of insertion.
-final class DistinctCounter {
+///
+/// Threads may share a counter if they add to it only with [#addConcurrently].
+public final class DistinctCounter {
 
-    static final int CAPACITY = 100_000;
-
+    private final int capacity;
     private LongIndex sample = new LongIndex();
 
     /// The sample has the hashes with at least this many leading zeros.
-    private int zeros;
+    private volatile int zeros;
+
+    public DistinctCounter(int capacity) {
+        this.capacity = capacity;
+    }
+
+    /// Returns an independent counter with the same hashes.
+    public synchronized DistinctCounter copy() {
+        var copy = new DistinctCounter(capacity);
+        copy.addAll(this);
+        return copy;
+    }
+
+    /// Takes the lock only for the hashes of the sample, which are rare once the count is large.
+    public void addConcurrently(long hash) {
+        if (Long.numberOfLeadingZeros(hash) >= zeros) {
+            synchronized (this) {
+                add(hash);
+            }
+        }
+    }
 
     void add(long hash) {
         if (Long.numberOfLeadingZeros(hash) >= zeros) {
             sample.add(hash);
-            if (sample.size() > CAPACITY) {
+            if (sample.size() > capacity) {
                 halveSample();
             }
         }
@@ -33,14 +54,14 @@ final class DistinctCounter {
         }
     }
 
-    private void halveSample() {
+    private synchronized void halveSample() {
         var previous = sample;
         sample = new LongIndex();
         zeros++;
         addAll(previous);
     }
 
-    long count() {
+    public synchronized long count() {
         return (long) sample.size() << zeros;
     }
 }

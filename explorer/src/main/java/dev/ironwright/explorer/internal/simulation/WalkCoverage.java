@@ -16,9 +16,11 @@ import java.util.Set;
 /// bounded. Not thread-safe.
 final class WalkCoverage {
 
+    private static final int MAX_EXACT_COUNT = 100_000;
+
     private final Model model;
-    private final DistinctCounter hostStates = new DistinctCounter();
-    private final DistinctCounter situations = new DistinctCounter();
+    private final DistinctCounter hostStates = new DistinctCounter(MAX_EXACT_COUNT);
+    private final DistinctCounter situations = new DistinctCounter(MAX_EXACT_COUNT);
     private final long[] timesTakenByAction;
     private final Set<String> goals = new HashSet<>();
     private WalkReport.Lengths lengths = WalkReport.Lengths.NONE;

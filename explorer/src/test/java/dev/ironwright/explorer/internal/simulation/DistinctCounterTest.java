@@ -11,11 +11,13 @@ import java.util.stream.LongStream;
 /// Tests the exact and the estimated range of [DistinctCounter].
 class DistinctCounterTest {
 
+    private static final int CAPACITY = 100_000;
+
     @Test
     void smallCountsAreExact() {
-        var counter = counterOf(0, DistinctCounter.CAPACITY);
+        var counter = counterOf(0, CAPACITY);
         counter.addAll(counterOf(0, 100));
-        assertEquals(DistinctCounter.CAPACITY, counter.count());
+        assertEquals(CAPACITY, counter.count());
     }
 
     @Test
@@ -26,8 +28,18 @@ class DistinctCounterTest {
         assertEquals(1e6, (double) merged.count(), 2e4);
     }
 
+    @Test
+    void threadsThatShareACounterLoseNoHash() {
+        var shared = new DistinctCounter(CAPACITY);
+        LongStream.range(0, 500_000)
+                .parallel()
+                .map(StableHash::mix)
+                .forEach(shared::addConcurrently);
+        assertEquals(counterOf(0, 500_000).count(), shared.copy().count());
+    }
+
     private static DistinctCounter counterOf(int from, int to) {
-        var counter = new DistinctCounter();
+        var counter = new DistinctCounter(CAPACITY);
         LongStream.range(from, to).map(StableHash::mix).forEach(counter::add);
         return counter;
     }

@@ -1,5 +1,6 @@
 package dev.ironwright.reports.explain;
 
+import com.github.difflib.DiffUtils;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 
@@ -7,7 +8,6 @@ import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.reports.ExportableSources;
-import dev.ironwright.reports.LineDiff;
 
 import java.util.Collections;
 import java.util.HashMap;
@@ -57,20 +57,21 @@ public final class ChangedLines {
         var changes =
                 new FileChanges(
                         strippedLines(original), new TreeSet<>(), ArrayListMultimap.create());
-        var diff =
-                LineDiff.diffAllLines(
-                        changes.original.toArray(String[]::new),
-                        strippedLines(file).toArray(String[]::new));
-        var originalLines = original.lines().iterator();
-        int number = 1;
-        for (var line : diff) {
-            var text = line.startsWith("+") ? line.substring(1) : originalLines.next();
-            if (line.startsWith("+") && !text.isBlank()) {
-                changes.added.add(number);
-            } else if (line.startsWith("-") && !text.isBlank()) {
-                changes.removed.put(number, text);
+        for (var delta : DiffUtils.diff(changes.original, strippedLines(file)).getDeltas()) {
+            int firstNumber = delta.getTarget().getPosition() + 1;
+            int originalStart = delta.getSource().getPosition();
+            original
+                    .lines()
+                    .subList(originalStart, originalStart + delta.getSource().size())
+                    .stream()
+                    .filter(line -> !line.isBlank())
+                    .forEach(line -> changes.removed.put(firstNumber, line));
+            var addedLines = delta.getTarget().getLines();
+            for (int i = 0; i < addedLines.size(); i++) {
+                if (!addedLines.get(i).isBlank()) {
+                    changes.added.add(firstNumber + i);
+                }
             }
-            number += line.startsWith("-") ? 0 : 1;
         }
         return changes;
     }

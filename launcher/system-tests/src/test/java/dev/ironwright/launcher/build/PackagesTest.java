@@ -183,13 +183,11 @@ class PackagesTest {
     }
 
     @Test
-    void newPrintsTheRuntimeAsJavaHomeOnlyIfItIsNeeded() throws Exception {
+    void newPrintsTheRuntimeAsJavaHome() throws Exception {
         var ironwright = install();
         var runtime = installFolder() + "/ironwright/runtime";
         var output = run(folder, Map.of("JAVA_HOME", folder.toString()), ironwright, "new", "one");
         assertTrue(output.contains("export JAVA_HOME='" + runtime + "'"), output);
-        output = run(folder, Map.of("JAVA_HOME", runtime), ironwright, "new", "two");
-        assertFalse(output.contains("JAVA_HOME"), output);
     }
 
     @Test
