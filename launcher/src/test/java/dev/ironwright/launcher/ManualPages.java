@@ -24,7 +24,8 @@ final class ManualPages {
     }
 
     private static String read(String page) throws IOException {
-        return Files.readString(Path.of("../docs", page + ".md")).replace("\r", "");
+        var file = Path.of(System.getProperty("tests.root"), "docs", page + ".md");
+        return Files.readString(file).replace("\r", "");
     }
 
     /// Returns the contents of a page's fenced blocks in one language.

@@ -25,7 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Follows `docs/operations.md`, with the application and each client in its own process.
@@ -47,9 +46,7 @@ class ChangingAModelGuideTest {
 
     @Test
     void applicationKeepsItsDataAndItsClients() throws IOException {
-        guide =
-                Files.readString(
-                        Path.of(System.getProperty("tests.root"), "docs/operations.md"));
+        guide = ManualPages.section("operations", "Changing a running application");
         assertTimeoutPreemptively(Duration.ofMinutes(10), this::followTheGuide);
     }
 
@@ -82,11 +79,7 @@ class ChangingAModelGuideTest {
     }
 
     private List<String> blocks(String language) {
-        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
-                .matcher(guide)
-                .results()
-                .map(it -> it.group(1))
-                .toList();
+        return ManualPages.codeBlocksIn(guide, language);
     }
 
     private String quoted(String text) {

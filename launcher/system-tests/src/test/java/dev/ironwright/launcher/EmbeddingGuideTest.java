@@ -85,19 +85,24 @@ class EmbeddingGuideTest {
         }
     }
 
+    private static List<String> listings() throws IOException {
+        var guide = ManualPages.section("applications", "Building an application on a model");
+        return ManualPages.codeBlocksIn(guide, "java");
+    }
+
     private static String application() throws IOException {
-        var guide = Files.readString(ROOT.resolve("docs/applications.md"));
-        int start = guide.indexOf("package tickets;");
-        return guide.substring(start, guide.indexOf("```", start));
+        return listings().stream()
+                .filter(it -> it.startsWith("package tickets;"))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
     void guideQuotesTheModel() throws IOException {
         var sources = Files.readString(MODEL) + Files.readString(GrowingStateTest.STOCK);
         var model = sources.replaceAll("\\s+", " ");
-        var guide = Files.readString(ROOT.resolve("docs/applications.md"));
-        var quotes = Pattern.compile("(?s)```java\n(?!package)(.*?)```").matcher(guide).results();
-        var lines = quotes.flatMap(quote -> quote.group(1).lines()).toList();
+        var quotes = listings().stream().filter(it -> !it.startsWith("package"));
+        var lines = quotes.flatMap(String::lines).toList();
         assertTrue(lines.size() > 5, lines::toString);
         lines.forEach(line -> assertTrue(model.contains(line.strip().replace(" … }", "")), line));
         assertTrue(application().lines().count() <= 42);

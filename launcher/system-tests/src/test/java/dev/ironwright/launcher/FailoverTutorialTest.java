@@ -36,8 +36,9 @@ class FailoverTutorialTest {
 
     /// Returns the model with the line that the tutorial corrects.
     static String correctedSource() throws IOException {
+        var tutorial = ManualPages.section("exporting", "Tutorial: from a model to a failover");
         var correction =
-                Files.readAllLines(ROOT.resolve("docs/exporting.md")).stream()
+                tutorial.lines()
                         .filter(line -> line.startsWith("if (term"))
                         .findFirst()
                         .orElseThrow();

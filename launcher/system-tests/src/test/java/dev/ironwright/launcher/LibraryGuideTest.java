@@ -41,8 +41,6 @@ import javax.tools.ToolProvider;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "has no SIGTERM")
 class LibraryGuideTest {
 
-    private static final Path GUIDE =
-            Path.of(System.getProperty("tests.root"), "docs", "library.md");
     private static final Pattern LEADING = Pattern.compile("leading in term (\\d+)");
 
     @TempDir private static Path root;
@@ -118,6 +116,10 @@ class LibraryGuideTest {
         assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments));
     }
 
+    private static String guide() throws IOException {
+        return ManualPages.section("applications", "Replicating a service");
+    }
+
     private static String source(String name) throws IOException {
         return Files.readString(project.resolve("src/main/java/service/" + name));
     }
@@ -175,7 +177,7 @@ class LibraryGuideTest {
 
     @Test
     void guideShowsTheTemplate() throws IOException {
-        var guide = Files.readString(GUIDE);
+        var guide = guide();
         for (var text : List.of(source("Bank.java"), source("Main.java"))) {
             assertTrue(guide.contains(text.substring(text.indexOf("public "))), text);
         }
@@ -238,8 +240,7 @@ class LibraryGuideTest {
         var rejection = java("service.Main", "replica0").awaitExit(1);
         assertTrue(rejection.contains("Bank has no component balances"), rejection);
 
-        var migration =
-                Pattern.compile("(?s)public String migrate.*?\n}").matcher(Files.readString(GUIDE));
+        var migration = Pattern.compile("(?s)public String migrate.*?\n}").matcher(guide());
         assertTrue(migration.find());
         build(it ->
                 it.replace("balances", "accounts")

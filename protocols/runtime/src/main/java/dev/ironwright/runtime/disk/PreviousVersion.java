@@ -29,7 +29,7 @@ final class PreviousVersion {
 
     private static final String FORCE_UNDO_FILE = "force-undo";
 
-    private static final String ROLLING_BACK = "\"Rolling back\" in the manual's page Upgrading.";
+    private static final String ROLLING_BACK = "\"Rolling back\" in the manual.";
 
     private final Disk disk;
     private final long incarnation;
