@@ -10,6 +10,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.protocols.generator.Generator;
+import dev.ironwright.protocols.generator.parts.SchemaFile;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.runtime.HostCode;
@@ -116,10 +117,13 @@ class ClientBoundaryTest {
                         "Caller.class, Copy.class",
                         ".mayStop()",
                         ".over(Network." + network + ")");
-        // Without a schema, the client passes for one of the servers' model.
+        // With the servers' schema, the client passes for one of their model.
+        var schemaPath = "src/main/java/bank" + SchemaFile.PATH_SUFFIX;
+        var schema = ModelVersions.project(BankCluster.source()).file(schemaPath).orElseThrow();
         var impostor =
                 ModelVersions.compile(
-                        ModelVersions.withoutSchema(ModelVersions.project(source)), folder);
+                        ModelVersions.project(source).withText(schemaPath, _ -> schema.text()),
+                        folder);
         try (var cluster = new BankCluster(compileOver(network), folder, 2);
                 var client = cluster.connect(impostor)) {
             var response = client.ask("Copy 5".getBytes(UTF_8));

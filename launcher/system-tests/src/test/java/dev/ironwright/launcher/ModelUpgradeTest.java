@@ -26,10 +26,12 @@ import dev.ironwright.protocols.generator.UpgradePreview;
 import dev.ironwright.protocols.generator.parts.SchemaFile;
 import dev.ironwright.runtime.ClientSession;
 import dev.ironwright.runtime.ClusterCommands;
+import dev.ironwright.runtime.ClusterConfiguration;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.HostSetup;
 import dev.ironwright.runtime.RequestFailedException;
+import dev.ironwright.runtime.ServerConnections;
 import dev.ironwright.runtime.internal.host.DurableHost;
 import dev.ironwright.runtime.internal.host.HostSnapshot;
 
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -49,6 +52,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Combines the data, backups and clients of one version of a model with the servers of another.
 @Tag("integration")
@@ -225,13 +229,11 @@ class ModelUpgradeTest {
     }
 
     @Test
-    void forcedStartWithoutASchemaRejectsReleasedClients() throws Exception {
-        var old = released(todo());
-        assertTasks(1, old, "Append a");
+    void forcedStartOpensADirectoryWithoutASchema() throws Exception {
+        assertTasks(1, released(todo()), "Append a");
         removeProperties("type");
         Files.createFile(folder.resolve("data/node0/force-recovery"));
 
-        assertFails("is unknown", code(todo(PING)), old, "Count");
         assertTasks(1, code(todo(PING)), "Count");
     }
 
@@ -256,26 +258,62 @@ class ModelUpgradeTest {
                                 "Node(tasks)",
                                 "Node(tasks, 1)"));
         assertTasks(1, appended, "Count");
-        assertFails("is unknown", appended, old, "Count");
     }
 
     @Test
-    void releasedExportInTheFolderExplainsItsDataAndItsClients() throws Exception {
-        var old = released(todo());
-        assertTasks(1, old, "Append a");
+    void releasedExportInTheFolderExplainsItsData() throws Exception {
+        assertTasks(1, released(todo()), "Append a");
         removeProperties("type");
         var export = folder.resolve("export");
         withoutSchema(project(todo()))
                 .withFile(new GeneratedFile("model-sources/Todo.java", todo()))
                 .writeTo(export);
-        assertContains("tasks=1]", ask(old, compile(export(todo()).project(), classes), "Count"));
+        assertContains("will reject the clients", export(todo()).warnings().getFirst());
         var next = compile(export(edited(todo(ARCHIVE), PING)).project(), classes);
 
-        assertContains("tasks=1]", ask(next, old, "Count"));
+        assertTasks(1, next, "Count");
+    }
 
-        Files.move(folder.resolve("data"), folder.resolve("old-data"));
-        assertTasks(1, next, "Append a");
-        assertContains("tasks=0]", ask(next, old, "Clear"));
+    /// Without a schema, a client greets like one of 0.2.0. Builds of 0.1.0 could reserve a single
+    /// session, as an administrative connection does.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 64})
+    void clientWithoutASchemaIsToldWhyItIsRejected(int sessionCount) throws Exception {
+        var reason = "from Ironwright 0.1.0 or 0.2.0";
+        var server = code(todo());
+        try (var cluster = new BankCluster(server, folder, 1);
+                var old =
+                        ServerConnections.of(
+                                ClusterConfiguration.read(folder.resolve("cluster.conf"), server),
+                                sessionCount)) {
+            var listener = new SendsOnConnecting(old, new AtomicInteger());
+            old.start(listener);
+            BankCluster.await(() -> old.problems().toString().contains(reason));
+
+            assertEquals(sessionCount == 1 ? 1 : 0, listener.connectionCount().get());
+            assertContains("tasks=0]", cluster.ask("Count"));
+            assertTrue(cluster.status().get("healthy").getAsBoolean());
+            assertContains(reason, cluster.warnings.getFirst());
+            assertContains("the client at 127.0.0.1 ", cluster.warnings.getFirst());
+            assertContains("rebuild the client", cluster.warnings.getFirst());
+        }
+    }
+
+    private record SendsOnConnecting(ServerConnections connections, AtomicInteger connectionCount)
+            implements ServerConnections.Listener {
+        @Override
+        public void connected(HostName server) {
+            connectionCount.incrementAndGet();
+            connections.send(connections.session(0), server, new byte[] {0});
+        }
+
+        @Override
+        public void disconnected(HostName server) {}
+
+        @Override
+        public boolean received(HostName server, HostName sessionName, byte[] message) {
+            return true;
+        }
     }
 
     private UpgradePreview export(String source) {
@@ -329,11 +367,9 @@ class ModelUpgradeTest {
         assertTasks(1, first, "Append a");
         assertEquals("Size[tasks=1]", ask(first, second, "Count"));
         assertFails("the server has no request Ping", first, second, "Ping");
-        for (var client : List.of(first, released(todo()))) {
-            assertTasks(1, second, "Count");
-            assertEquals("Size[tasks=0]", ask(second, client, "Clear"));
-            assertEquals("Size[tasks=1]", ask(second, client, "Append a"));
-        }
+        assertTasks(1, second, "Count");
+        assertEquals("Size[tasks=0]", ask(second, first, "Clear"));
+        assertEquals("Size[tasks=1]", ask(second, first, "Append a"));
     }
 
     @Test
@@ -347,9 +383,7 @@ class ModelUpgradeTest {
                                 "it.name"));
         assertFails("the request Append differs", code(todo()), swapped, "Append a");
         assertEquals("Size[tasks=0]", ask(code(todo()), swapped, "Count"));
-        for (var client : List.of(code(todo()), released(todo()))) {
-            assertFails("the reply Size differs", code(todo(LARGER_REPLY)), client, "Append a");
-        }
+        assertFails("the reply Size differs", code(todo(LARGER_REPLY)), code(todo()), "Append a");
         assertTasks(0, code(todo(LARGER_REPLY)), "Count");
     }
 
@@ -379,12 +413,13 @@ class ModelUpgradeTest {
     }
 
     @Test
-    void changedClientDoesNotConnectToAReleasedServer() throws Exception {
+    void clientDoesNotConnectToAServerWithoutASchema() throws Exception {
         try (var cluster = new BankCluster(released(todo()), folder, 1);
                 var client = cluster.connect(code(todo(PING)))) {
             cluster.ask("Append a");
             var count = client.ask("Count".getBytes(UTF_8));
-            BankCluster.await(() -> client.problems().toString().contains("upgrade the servers"));
+            BankCluster.await(
+                    () -> client.problems().toString().contains("the server has no schema"));
             assertFalse(count.isDone());
             assertEquals("Size[tasks=1]", cluster.ask("Count"));
         }
@@ -430,7 +465,7 @@ class ModelUpgradeTest {
     }
 
     @Test
-    void backupIsConvertedAndRemembersTheFirstClients() throws Exception {
+    void backupIsConverted() throws Exception {
         assertTasks(1, code(todo()), "Append a");
         try (var _ = new BankCluster(code(todo(PING)), folder, 1)) {
             run(code(todo(PING)), "backup");
@@ -443,7 +478,7 @@ class ModelUpgradeTest {
         run(next, "restore");
 
         assertTasks(1, next, "Count");
-        assertEquals("Size[tasks=0]", ask(next, released(todo()), "Clear"));
+        assertEquals("Size[tasks=0]", ask(next, code(todo()), "Clear"));
     }
 
     private void run(HostCode code, String command) throws Exception {

@@ -52,9 +52,7 @@ final class AdminClient implements AutoCloseable {
             try {
                 statusByServer.put(
                         connectionEntry.getKey(),
-                        JsonParser.parseString(
-                                        new String(connectionEntry.getValue().receive(), UTF_8))
-                                .getAsJsonObject());
+                        parseStatus(connectionEntry.getValue().receive()));
             } catch (IOException e) {
                 errorsByUnreachableServer.put(
                         connectionEntry.getKey(), String.valueOf(e.getMessage()));
@@ -62,6 +60,15 @@ final class AdminClient implements AutoCloseable {
             }
         }
         connections.keySet().removeAll(errorsByUnreachableServer.keySet());
+    }
+
+    private static JsonObject parseStatus(byte[] response) throws IOException {
+        var status = JsonParser.parseString(new String(response, UTF_8)).getAsJsonObject();
+        if (!status.has("rejectedPeers")) {
+            throw new IOException(
+                    "the server runs a release before 0.4.0; use the commands of that release");
+        }
+        return status;
     }
 
     /// Returns the states that the reachable servers had at one moment: all of them pause before

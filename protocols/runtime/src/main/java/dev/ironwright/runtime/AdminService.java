@@ -10,7 +10,6 @@ import dev.ironwright.runtime.internal.io.ByteWriter;
 import dev.ironwright.runtime.internal.net.Administrators;
 import dev.ironwright.runtime.internal.net.CloseReason;
 import dev.ironwright.runtime.internal.net.Connection;
-import dev.ironwright.runtime.internal.schema.StoredSchema;
 import dev.ironwright.runtime.internal.session.RequestFailure;
 import dev.ironwright.runtime.internal.status.ServerEventLogger;
 import dev.ironwright.runtime.internal.status.ServerLog;
@@ -302,8 +301,6 @@ final class AdminService {
         var hostState = Snapshots.captureVerified(durableHost);
         var identityProperties = durableHost.setup().identityInCluster(configuration.name());
         durableHost.upgradeBaseline.addTo(identityProperties);
-        durableHost.assumedClients.ifPresent(
-                it -> identityProperties.put(StoredSchema.CLIENTS_KEY, it));
         long incarnation = hostLoop.incarnation();
         var imageFuture = new CompletableFuture<byte[]>();
         imagesByConnection.put(connection, imageFuture);

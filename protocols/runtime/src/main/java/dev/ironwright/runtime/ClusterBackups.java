@@ -14,7 +14,6 @@ import dev.ironwright.runtime.internal.host.UpgradeBaseline;
 import dev.ironwright.runtime.internal.host.UpgradeCheck;
 import dev.ironwright.runtime.internal.io.LargeStack;
 import dev.ironwright.runtime.internal.schema.IdentityKeys;
-import dev.ironwright.runtime.internal.schema.StoredSchema;
 import dev.ironwright.runtime.internal.session.SessionHost;
 
 import java.io.IOException;
@@ -367,10 +366,6 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
         for (var server : lostServerIncarnations.keySet()) {
             var properties = hostSetup(server).identityInCluster(configuration.name());
             UpgradeBaseline.in(newestBaselineImage.properties()).addTo(properties);
-            properties.replaceAll((key, value) ->
-                    key.equals(StoredSchema.CLIENTS_KEY)
-                            ? newestBaselineImage.properties().getOrDefault(key, value)
-                            : value);
             var snapshot = rebuildSnapshot(server, survivorViews, survivors, source);
             var image = new ServerImage(0, properties, snapshot);
             images.put(

@@ -192,11 +192,8 @@ record ClusterStatus(
         return 2 * rejectionCount > configuration.servers().size();
     }
 
-    /// Releases before 0.4.0 report none.
     private static Map<String, JsonElement> rejectedPeers(JsonObject status) {
-        return status.has("rejectedPeers")
-                ? status.getAsJsonObject("rejectedPeers").asMap()
-                : Map.of();
+        return status.getAsJsonObject("rejectedPeers").asMap();
     }
 
     /// Shows log entries or, for a model that reports none, the unacknowledged bytes.

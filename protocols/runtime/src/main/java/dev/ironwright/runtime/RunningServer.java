@@ -10,7 +10,7 @@ import dev.ironwright.runtime.internal.io.HeapLimits;
 import dev.ironwright.runtime.internal.io.LargeStack;
 import dev.ironwright.runtime.internal.redis.RedisListener;
 import dev.ironwright.runtime.internal.schema.ExportedSchema;
-import dev.ironwright.runtime.internal.session.ClientTranslation;
+import dev.ironwright.runtime.internal.schema.MessageSignatures;
 import dev.ironwright.runtime.internal.status.ServerLog;
 
 import java.io.IOException;
@@ -100,10 +100,8 @@ public final class RunningServer implements AutoCloseable {
         transport.attachAdminService(adminService);
         transport.announceLeadership(() ->
                 hostLoop.host().replicaView().map(_ -> status.healthMonitor().leadsMajority()));
-        transport.translateClients(
-                ClientTranslation.Versions.of(
-                        ExportedSchema.of(setup.code().getClass()),
-                        hostLoop.durableHost().assumedClients));
+        transport.checkClients(
+                MessageSignatures.of(ExportedSchema.of(setup.code().getClass()).current()));
         transport.start(
                 configuration,
                 new TcpTransport.Runner(

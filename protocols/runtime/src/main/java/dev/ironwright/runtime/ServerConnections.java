@@ -1,6 +1,5 @@
 package dev.ironwright.runtime;
 
-import dev.ironwright.runtime.internal.host.ReleasedDigest;
 import dev.ironwright.runtime.internal.net.CloseReason;
 import dev.ironwright.runtime.internal.net.Connection;
 import dev.ironwright.runtime.internal.net.ConnectionRegistry;
@@ -240,17 +239,6 @@ public final class ServerConnections implements Executor, AutoCloseable {
         endpoint.close();
     }
 
-    /// Returns whether a server without a schema might misread this client's requests.
-    private boolean needsCheckingServer() {
-        if (greeting.messages().isEmpty()) {
-            return false;
-        }
-        var hostCode = code.orElseThrow();
-        return !ExportedSchema.of(hostCode.getClass()).matchesServersWithoutSchema()
-                && hostCode.compatibleCodeDigests().values().stream()
-                        .noneMatch(digest -> ReleasedDigest.identifies(digest, hostCode));
-    }
-
     /// The client's side of the connection to one server.
     private final class ConnectionHandler implements Connection.EventHandler {
 
@@ -271,11 +259,11 @@ public final class ServerConnections implements Executor, AutoCloseable {
             greeting.checkSameCluster(peerGreeting);
             peerGreeting.checkSender(server);
             Tls.checkCertificateName(connection.channel(), server);
-            if (peerGreeting.messages().isEmpty() && needsCheckingServer()) {
+            if (peerGreeting.messages().isEmpty() && !greeting.messages().isEmpty()) {
                 throw new PeerRejectedException(
                         CloseReason.OTHER_CLUSTER,
-                        "the server is from a release that cannot check what this client's requests"
-                                + " mean; upgrade the servers before their clients");
+                        "the server has no schema, so it cannot check what this client's requests"
+                                + " mean; export the servers and their clients with this release");
             }
             connectionsByServer.put(server, connection);
             errorsByServer.remove(server);

@@ -9,10 +9,12 @@ import dev.ironwright.runtime.internal.net.ConnectionRegistry;
 import dev.ironwright.runtime.internal.net.Dialer;
 import dev.ironwright.runtime.internal.net.Endpoint;
 import dev.ironwright.runtime.internal.net.Greeting;
+import dev.ironwright.runtime.internal.net.OutdatedClients;
 import dev.ironwright.runtime.internal.net.PeerRejectedException;
 import dev.ironwright.runtime.internal.net.ReplyBacklog;
 import dev.ironwright.runtime.internal.net.Tls;
 import dev.ironwright.runtime.internal.net.UdpFrameChannel;
+import dev.ironwright.runtime.internal.schema.MessageSignatures;
 import dev.ironwright.runtime.internal.session.ClientTranslation;
 import dev.ironwright.runtime.internal.session.RequestFailure;
 
@@ -27,6 +29,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -70,7 +73,8 @@ public final class TcpTransport implements Transport, AutoCloseable {
                     HeapLimits.OF_THIS_PROCESS.allClientsBytes());
     private final PauseGuard pauseGuard = new PauseGuard(System.nanoTime());
     private final Map<Connection, ClientTranslation> translations = new HashMap<>();
-    private ClientTranslation.Versions versions = ClientTranslation.Versions.NONE;
+    private MessageSignatures signatures = MessageSignatures.NONE;
+    private OutdatedClients outdatedClients = new OutdatedClients(false);
     private Supplier<Optional<Boolean>> leadership = Optional::empty;
     private @Nullable Runner runner;
     private @Nullable AdminService adminService;
@@ -157,8 +161,12 @@ public final class TcpTransport implements Transport, AutoCloseable {
     }
 
     /// Checks the clients' messages against the server's. Call it before [#start].
-    void translateClients(ClientTranslation.Versions newVersions) {
-        endpoint.loop().execute(() -> versions = newVersions);
+    void checkClients(MessageSignatures serverSignatures) {
+        endpoint.loop()
+                .execute(() -> {
+                    signatures = serverSignatures;
+                    outdatedClients = new OutdatedClients(!signatures.all().isEmpty());
+                });
     }
 
     /// Reports in each greeting whether this server leads. Call it before [#start].
@@ -339,14 +347,17 @@ public final class TcpTransport implements Transport, AutoCloseable {
             if (dialedServer != null) {
                 peerGreeting.checkSender(dialedServer);
             }
+            if (isClient(peerGreeting.sender())) {
+                outdatedClients.checkGreeting(connection, peerGreeting);
+            }
             registry.register(connection, peerGreeting);
             if (dialedServer == null) {
-                var response = greeting.withMessages(versions.server().text());
+                var response = greeting.withMessages(signatures.text());
                 connection.send(0, response.withLeadership(leadership.get()).encode());
                 connection.flush();
             }
             if (isClient(peerGreeting.sender())) {
-                versions.forClient(peerGreeting.messages())
+                ClientTranslation.between(peerGreeting.messages(), signatures)
                         .ifPresent(it -> translations.put(connection, it));
                 if (registry.clientConnectionCount() > MAX_INLINE_CLIENTS) {
                     endpoint.offloadSocketIo(connection);
@@ -385,7 +396,10 @@ public final class TcpTransport implements Transport, AutoCloseable {
             }
         }
 
-        private void deliverRequest(Connection connection, HostName client, byte[] frame) {
+        private void deliverRequest(Connection connection, HostName client, byte[] frame)
+                throws PeerRejectedException {
+            outdatedClients.checkRequest(
+                    connection, Objects.requireNonNull(connection.peerGreeting()));
             var translation = translations.get(connection);
             try {
                 var request =

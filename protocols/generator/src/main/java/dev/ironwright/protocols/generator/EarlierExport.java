@@ -56,8 +56,8 @@ final class EarlierExport {
                 return Optional.empty();
             }
             var schema = schemaOfModelCopy();
-            return Optional.of(
-                    new SchemaFile(schema, schema.with(Schema.CODE, codeDigest()), schema));
+            var released = schema.with(Schema.CODE, codeDigest());
+            return Optional.of(new SchemaFile(released, released, schema));
         } catch (IllegalArgumentException
                 | LoadException
                 | MistakeException

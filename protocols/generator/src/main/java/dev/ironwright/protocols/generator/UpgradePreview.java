@@ -89,8 +89,8 @@ public final class UpgradePreview {
         var changes = new SchemaChanges(earlier.baseline(), schema);
         changesEncoding = !new SchemaChanges(earlier.current(), schema).isEmpty();
         boolean isRejected = !changes.rejected().isEmpty();
-        var withHistory =
-                new SchemaFile(schema, earlier.first(), isRejected ? earlier.baseline() : schema);
+        var first = earlier.first().has(Schema.CODE) ? earlier.first() : schema;
+        var withHistory = new SchemaFile(schema, first, isRejected ? earlier.baseline() : schema);
         project = project.withText(path, _ -> withHistory.text(codecClass()));
         if (isRejected) {
             warnings.add(
@@ -103,6 +103,12 @@ public final class UpgradePreview {
             effects.add("the stored types are unchanged");
         } else if (obstacles.isEmpty()) {
             effects.add("after a clean stop, each server converts its data when it starts");
+        }
+        if (earlier.current().has(Schema.CODE)) {
+            warnings.add(
+                    "the servers will reject the clients of the earlier export, which is from"
+                            + " 0.2.0. Upgrade the clients with the servers.");
+            return;
         }
         if (changesClientFraming) {
             warnings.add(

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /// For internal use; this class is not public API.
 ///
 /// @param current the schema of the codec
-/// @param first the schema of the first export to the folder
+/// @param first the schema of the 0.2.0 export that the folder held, or else the current one
 /// @param baseline the latest schema that servers could be upgraded to, with which the next
 ///   export is compared
 public record SchemaFile(Schema current, Schema first, Schema baseline) {
@@ -49,8 +49,7 @@ public record SchemaFile(Schema current, Schema first, Schema baseline) {
 
             public static final String[] CURRENT = {%s};
 
-            /// The schema of the first export to this folder, if it is needed for data or clients
-            /// that do not name theirs.
+            /// If this folder held an export of 0.2.0, its schema, which its data does not name.
             public static final String[] FIRST = {%s};
 
             /// If servers reject the data of an earlier export, its schema. The next export is

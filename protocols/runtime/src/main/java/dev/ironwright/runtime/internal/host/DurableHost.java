@@ -90,9 +90,6 @@ public final class DurableHost {
     /// Why the state could not be saved at the last attempt. Any thread may set it.
     public volatile Optional<String> snapshotProblem = Optional.empty();
 
-    /// See `StoredSchema.CLIENTS_KEY`; empty without a data directory or a schema.
-    public Optional<String> assumedClients = Optional.empty();
-
     /// Describes the changes of types that recovery converted.
     public List<String> convertedTypes = List.of();
 

@@ -93,8 +93,7 @@ final class JournalReplayer implements Journal.Replay {
     public Optional<Journal.Migration> finish() throws IOException {
         durableHost.time.finishRecovery(upgrade, isClockReset);
         var stored = upgrade.storedProperties();
-        var properties = upgrade.propertiesToStore(durableHost, reading, previous, isHalted);
-        durableHost.assumedClients = Optional.ofNullable(properties.get(StoredSchema.CLIENTS_KEY));
+        var properties = upgrade.propertiesToStore(durableHost, previous, isHalted);
         durableHost.convertedTypes =
                 Stream.concat(
                                 reading.changes().stream(),

@@ -260,13 +260,9 @@ public record UpgradeCheck(
     /// @param isHalted whether the directory is marked as halted; see [UpgradeGate]
     /// @throws IOException if the host might execute an acknowledged request again with this code
     Map<String, String> propertiesToStore(
-            DurableHost recovered,
-            StoredSchema.Reading reading,
-            Optional<Journal.Migration> previous,
-            boolean isHalted)
+            DurableHost recovered, Optional<Journal.Migration> previous, boolean isHalted)
             throws IOException {
         var newProperties = new TreeMap<>(currentProperties);
-        newProperties.replace(StoredSchema.CLIENTS_KEY, reading.clients());
         int count = UpgradeBaseline.in(storedProperties).count();
         if (hasCodeChanged()) {
             var baseline =

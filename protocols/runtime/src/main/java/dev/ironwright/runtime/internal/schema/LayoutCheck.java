@@ -11,10 +11,6 @@ import java.util.Map;
 /// @param schema the current schema
 record LayoutCheck(Map<String, String> stored, Map<String, String> current, Schema schema) {
 
-    boolean isUnchanged() {
-        return !stored.isEmpty() && stored.equals(current);
-    }
-
     /// @param allowsMissingTypes whether the code is declared to behave like the data's writer
     void requireOnlyAppended(boolean allowsMissingTypes) throws IOException {
         for (var layout : stored.entrySet()) {

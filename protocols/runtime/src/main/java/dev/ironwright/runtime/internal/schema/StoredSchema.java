@@ -12,10 +12,6 @@ import java.util.regex.Pattern;
 /// Decides how the data of a directory or backup is read, from the types in its properties.
 public final class StoredSchema {
 
-    /// The [MessageSignatures] that are assumed of clients that send none: those with which the
-    /// directory began.
-    public static final String CLIENTS_KEY = "upgrade clients";
-
     private static final String KEY_PREFIX = "schema ";
 
     /// The properties of each host class, because a simulation restarts its hosts very often.
@@ -43,16 +39,14 @@ public final class StoredSchema {
     /// @param changes describes the conversion
     /// @param canReplay whether the messages in the journal keep their meaning
     /// @param knowsTags whether the meaning of the stored messages is known
-    /// @param clients the value for [StoredSchema#CLIENTS_KEY]
     public record Reading(
             Optional<Converter> converter,
             List<String> changes,
             boolean canReplay,
-            boolean knowsTags,
-            String clients) {
+            boolean knowsTags) {
 
         public static final Reading UNCHANGED =
-                new Reading(Optional.empty(), List.of(), true, true, "");
+                new Reading(Optional.empty(), List.of(), true, true);
 
         /// Converts a stored message.
         public byte[] message(byte[] message) throws IOException {
@@ -105,7 +99,6 @@ public final class StoredSchema {
         } else {
             properties.putAll(layouts);
         }
-        properties.put(CLIENTS_KEY, MessageSignatures.of(exported.first()).text());
         return properties;
     }
 
@@ -155,17 +148,12 @@ public final class StoredSchema {
         if (!stored.isEmpty() && !current.isEmpty()) {
             return byName(isForced);
         }
-        var asStored = new Reading(Optional.empty(), List.of(), true, true, clients(current));
+        if (isForced) {
+            return Reading.UNCHANGED;
+        }
         var layouts = new TreeMap<>(properties);
         layouts.keySet().removeIf(key -> !key.startsWith(TypeLayouts.TYPE_KEY_PREFIX));
         var check = new LayoutCheck(layouts, TypeLayouts.of(hostClass), current);
-        if (isForced) {
-            // The operator vouches for the data, but may overlook a request that has moved.
-            boolean knowsClients = writer != Writer.OTHER || check.isUnchanged();
-            return knowsClients
-                    ? asStored
-                    : new Reading(Optional.empty(), List.of(), true, true, "");
-        }
         if (writer == Writer.OTHER && !stored.isEmpty()) {
             throw new IOException(
                     "the code has changed, and has no schema that matches its classes. Change the"
@@ -174,7 +162,7 @@ public final class StoredSchema {
         }
         check.requireOnlyAppended(writer == Writer.SAME);
         if (writer == Writer.SAME || current.isEmpty()) {
-            return asStored;
+            return Reading.UNCHANGED;
         }
         return writer == Writer.UNKNOWN
                 ? assuming(current, true)
@@ -188,8 +176,7 @@ public final class StoredSchema {
                     changes.isEmpty()
                             ? Optional.<Converter>empty()
                             : Optional.of(new Converter(stored, current));
-            return new Reading(
-                    converter, changes.accepted(), !changes.movesBytes(), true, clients(stored));
+            return new Reading(converter, changes.accepted(), !changes.movesBytes(), true);
         }
         if (isForced && Renaming.isBetween(stored, current)) {
             return assuming(current, true);
@@ -208,13 +195,7 @@ public final class StoredSchema {
 
     /// Assumes the writer's schema. The conversion then checks that it accounts for every byte.
     private Reading assuming(Schema assumed, boolean knowsTags) {
-        var clients = knowsTags ? clients(stored.isEmpty() ? assumed : stored) : "";
         return new Reading(
-                Optional.of(new Converter(assumed, current)), List.of(), true, knowsTags, clients);
-    }
-
-    private String clients(Schema writerSchema) {
-        var recorded = properties.get(CLIENTS_KEY);
-        return recorded == null ? MessageSignatures.of(writerSchema).text() : recorded;
+                Optional.of(new Converter(assumed, current)), List.of(), true, knowsTags);
     }
 }

@@ -1,6 +1,5 @@
 package dev.ironwright.runtime.internal.session;
 
-import dev.ironwright.runtime.internal.schema.ExportedSchema;
 import dev.ironwright.runtime.internal.schema.MessageSignatures;
 
 import java.io.IOException;
@@ -15,31 +14,6 @@ public final class ClientTranslation {
 
     private static final String REMEDY = "use a client from the servers' version of the model";
 
-    /// The messages of a server, and those that it assumes of a client that names none.
-    public record Versions(MessageSignatures server, MessageSignatures assumed) {
-
-        public static final Versions NONE =
-                new Versions(MessageSignatures.NONE, MessageSignatures.NONE);
-
-        /// Returns the versions of a server's export.
-        ///
-        /// @param stored the signatures that the data directory assumes
-        public static Versions of(ExportedSchema schema, Optional<String> stored) {
-            return new Versions(
-                    MessageSignatures.of(schema.current()),
-                    stored.map(MessageSignatures::parse)
-                            .orElseGet(() -> MessageSignatures.of(schema.first())));
-        }
-
-        /// Returns the translation for a greeting's signatures, unless none is needed.
-        public Optional<ClientTranslation> forClient(String signatures) {
-            var client = signatures.isEmpty() ? assumed : MessageSignatures.parse(signatures);
-            return server.all().isEmpty() || server.equals(client)
-                    ? Optional.empty()
-                    : Optional.of(new ClientTranslation(client, server));
-        }
-    }
-
     /// A failure names its request by the checksum of the frame.
     private record Checksums(int sent, int translated) {}
 
@@ -53,6 +27,14 @@ public final class ClientTranslation {
         this.server = server;
         // A reply that only the client knows is harmless, because the server never sends it.
         changedReplies = client.missingFrom(server, true).stream().filter(server::hasName).toList();
+    }
+
+    /// Returns the translation for the signatures in a client's greeting, unless none is needed.
+    public static Optional<ClientTranslation> between(String signatures, MessageSignatures server) {
+        var client = MessageSignatures.parse(signatures);
+        return server.all().isEmpty() || server.equals(client)
+                ? Optional.empty()
+                : Optional.of(new ClientTranslation(client, server));
     }
 
     /// Translates a client's frame.

@@ -13,7 +13,7 @@ import java.util.zip.CRC32C;
 /// The frame with which a server fails a client's request. It is not journaled.
 ///
 /// It has the checksum of the request's frame, so that a late failure of a repeated request cannot
-/// fail the session's next one. Earlier clients ignore it, and time out.
+/// fail the session's next one.
 public final class RequestFailure {
 
     /// No generated message starts with these bytes.

@@ -46,7 +46,8 @@ public final class SessionHost implements Host {
     /// The clients whose registration is current.
     private final Set<HostName> registeredClients = new TreeSet<>();
 
-    /// Clients of earlier releases, which neither register nor number their packets.
+    /// Clients of 0.1.0, which neither registered nor numbered their packets. They can no longer
+    /// connect, but journals and snapshots still contain them.
     private final Set<HostName> legacyClients = new TreeSet<>();
 
     private @Nullable StepListener listener;

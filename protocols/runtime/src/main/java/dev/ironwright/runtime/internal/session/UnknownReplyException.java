@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.ByteBuffer;
 
 /// A server's reply does not exist in the client's version of the model. Unlike a failed request,
-/// the request may have taken effect. Earlier clients ignore its frame, and time out.
+/// the request may have taken effect.
 final class UnknownReplyException extends IllegalStateException {
 
     private static final long serialVersionUID = 1;
