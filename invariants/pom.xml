@@ -28,11 +28,6 @@
       <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-loader</artifactId>
     </dependency>
-    <!-- Released versions provide the mutator API through this artifact. -->
-    <dependency>
-      <groupId>dev.ironwright</groupId>
-      <artifactId>ironwright-mutator</artifactId>
-    </dependency>
     <dependency>
       <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-explorer</artifactId>

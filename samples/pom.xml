@@ -43,6 +43,11 @@
     </dependency>
     <dependency>
       <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-mutator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-loader</artifactId>
       <scope>test</scope>
     </dependency>

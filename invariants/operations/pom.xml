@@ -30,6 +30,10 @@
     </dependency>
     <dependency>
       <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-mutator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-generator</artifactId>
     </dependency>
     <dependency>

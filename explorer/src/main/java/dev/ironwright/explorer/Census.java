@@ -34,28 +34,6 @@ public record Census(
     ///   exact and a counterexample is a shortest one
     public record Symbolic(BigInteger states, long nodes, boolean breadthFirst) {}
 
-    /// Creates statistics for an explicit search.
-    public Census(
-            long distinctStates,
-            long generatedStates,
-            int depth,
-            long queuedStates,
-            long cachedResultCount,
-            Duration elapsed,
-            Identity identity,
-            Footprint footprint) {
-        this(
-                distinctStates,
-                generatedStates,
-                depth,
-                queuedStates,
-                cachedResultCount,
-                elapsed,
-                identity,
-                footprint,
-                Optional.empty());
-    }
-
     /// Creates statistics for a symbolic search.
     ///
     /// @param heapBytes the heap usage in bytes
@@ -105,7 +83,8 @@ public record Census(
                 cachedResultCount,
                 elapsed,
                 Identity.FINGERPRINT,
-                Footprint.NONE);
+                Footprint.NONE,
+                Optional.empty());
     }
 
     /// Returns the number of states generated per second.

@@ -31,14 +31,9 @@ public record Coverage(List<ActionCoverage> actions, List<ClaimCoverage> claims)
     public record ClaimCoverage(
             String claim, long tuples, Map<String, Long> premises, boolean hiddenCopies) {
 
-        /// Creates coverage with `hiddenCopies` set to false.
-        public ClaimCoverage(String claimName, long bindingCount, Map<String, Long> premiseCounts) {
-            this(claimName, bindingCount, premiseCounts, false);
-        }
-
         /// Creates coverage for a claim without premises.
         public ClaimCoverage(String claimName, long bindingCount) {
-            this(claimName, bindingCount, Map.of());
+            this(claimName, bindingCount, Map.of(), false);
         }
     }
 }

@@ -41,18 +41,14 @@ public record Plan(
                         Integer.MAX_VALUE,
                         Long.MAX_VALUE,
                         Duration.ofDays(36_500),
-                        Duration.ofSeconds(10));
+                        Duration.ofSeconds(10),
+                        true);
 
         public Limits {
             requireAtLeastOne("max-depth", depth);
             requireAtLeastOne("max-states", states);
             requireAtLeastOne("max-time in milliseconds", time.toMillis());
             requireAtLeastOne("step-time in milliseconds", step.toMillis());
-        }
-
-        /// Creates limits that also stop the search at the first violation.
-        public Limits(int maxDepth, long maxStates, Duration maxTime, Duration stepTimeout) {
-            this(maxDepth, maxStates, maxTime, stepTimeout, true);
         }
     }
 
@@ -69,18 +65,13 @@ public record Plan(
 
         /// Considers both reductions once a search reaches 2^24 states.
         public static final Reductions AUTO =
-                new Reductions(Symmetry.AUTO, PartialOrder.AUTO, 1 << 24);
+                new Reductions(Symmetry.AUTO, PartialOrder.AUTO, 1 << 24, Optimizations.ON);
 
         public Reductions {
             if (!optimizations.enabled()) {
                 symmetry = Symmetry.OFF;
                 partialOrder = PartialOrder.OFF;
             }
-        }
-
-        /// Creates reductions with the default optimizations.
-        public Reductions(Symmetry symmetry, PartialOrder partialOrder, long autoStateThreshold) {
-            this(symmetry, partialOrder, autoStateThreshold, Optimizations.ON);
         }
     }
 
@@ -113,7 +104,8 @@ public record Plan(
                     true,
                     Reductions.AUTO,
                     Storage.DEFAULT,
-                    Order.BREADTH_FIRST);
+                    Order.BREADTH_FIRST,
+                    true);
 
     public Plan {
         requireAtLeastOne("workers", workers);
@@ -126,17 +118,6 @@ public record Plan(
                     "--keep-going requires breadth-first search, but the search order is "
                             + order.label());
         }
-    }
-
-    /// Creates a plan that allows a random search.
-    public Plan(
-            int workers,
-            Limits limits,
-            boolean deadlock,
-            Reductions reductions,
-            Storage storage,
-            Order order) {
-        this(workers, limits, deadlock, reductions, storage, order, true);
     }
 
     private static void requireAtLeastOne(String optionName, long value) {

@@ -26,39 +26,20 @@ public record Remarks(
         boolean foundAtRandom) {
 
     /// No supplementary results.
-    public static final Remarks NONE = new Remarks(OptionalInt.empty(), Optional.empty());
+    public static final Remarks NONE =
+            new Remarks(
+                    OptionalInt.empty(),
+                    Optional.empty(),
+                    Edge.NONE,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    false);
 
     public Remarks {
         further = List.copyOf(further);
         unknownHosts = List.copyOf(unknownHosts);
         uncheckedClaims = List.copyOf(uncheckedClaims);
-    }
-
-    /// Creates remarks on a result of the main search.
-    public Remarks(
-            OptionalInt shrunkFrom,
-            Optional<Forecast> forecast,
-            Edge edge,
-            List<Verdict> further,
-            List<HostId> unknownHosts,
-            List<String> uncheckedClaims) {
-        this(shrunkFrom, forecast, edge, further, unknownHosts, uncheckedClaims, false);
-    }
-
-    /// Creates remarks without unchecked claims.
-    public Remarks(
-            OptionalInt shrunkFrom,
-            Optional<Forecast> forecast,
-            Edge edge,
-            List<Verdict> further,
-            List<HostId> unknownHosts) {
-        this(shrunkFrom, forecast, edge, further, unknownHosts, List.of());
-    }
-
-    /// Creates remarks without unknown hosts.
-    public Remarks(
-            OptionalInt shrunkFrom, Optional<Forecast> forecast, Edge edge, List<Verdict> further) {
-        this(shrunkFrom, forecast, edge, further, List.of());
     }
 
     /// Returns true if a keep-going search with this first verdict explored every state.
@@ -82,11 +63,6 @@ public record Remarks(
     /// Returns a copy with the given unchecked claims.
     public Remarks withUncheckedClaims(List<String> names) {
         return new Remarks(shrunkFrom, forecast, edge, further, unknownHosts, names, foundAtRandom);
-    }
-
-    /// Creates remarks for a search without pruned states or additional verdicts.
-    public Remarks(OptionalInt stepsBeforeShrinking, Optional<Forecast> forecast) {
-        this(stepsBeforeShrinking, forecast, Edge.NONE, List.of());
     }
 
     Remarks withForecast(Forecast newForecast) {

@@ -35,14 +35,7 @@ public record Report(
             Coverage coverage,
             Map<String, Trace> goals,
             Iterable<Cell> cells,
-            Iterable<HostCrash> crashes) {
-
-        /// Creates a result without crashes.
-        public Reached(
-                Coverage coverage, Map<String, Trace> goalTraces, Iterable<Cell> actionResults) {
-            this(coverage, goalTraces, actionResults, List.of());
-        }
-    }
+            Iterable<HostCrash> crashes) {}
 
     /// The reductions that a search used, and its supplementary results.
     ///

@@ -38,17 +38,6 @@ public record WalkReport(
             actions = Collections.unmodifiableMap(new LinkedHashMap<>(actions));
             goals = List.copyOf(goals);
         }
-
-        /// Creates coverage without situations.
-        public Reach(
-                long hostStates, long localSteps, Map<String, Long> actions, List<String> goals) {
-            this(hostStates, localSteps, actions, goals, 0);
-        }
-
-        /// Creates coverage without reached goals.
-        public Reach(long hostStateCount, long localStepCount, Map<String, Long> actionCounts) {
-            this(hostStateCount, localStepCount, actionCounts, List.of());
-        }
     }
 
     /// Statistics on the lengths of simulated executions, measured in states.

@@ -54,11 +54,13 @@ class PlanTest {
         assertEquals(
                 new Plan(
                         3,
-                        new Plan.Limits(4, 5, Duration.ofSeconds(6), Duration.ofSeconds(7)),
+                        new Plan.Limits(4, 5, Duration.ofSeconds(6), Duration.ofSeconds(7), true),
                         false,
-                        new Plan.Reductions(Plan.Symmetry.ON, Plan.PartialOrder.ON, 9),
+                        new Plan.Reductions(
+                                Plan.Symmetry.ON, Plan.PartialOrder.ON, 9, Optimizations.ON),
                         storage,
-                        Order.DEPTH_FIRST),
+                        Order.DEPTH_FIRST,
+                        true),
                 plan);
     }
 }

@@ -2,14 +2,12 @@ package dev.ironwright.invariants;
 
 import dev.ironwright.explorer.search.DefaultMonitor;
 import dev.ironwright.explorer.search.Monitor;
-import dev.ironwright.explorer.search.Onlooker;
 import dev.ironwright.explorer.tables.Arrival;
 
 import java.util.List;
 
 /// A search monitor that prunes the states that violate the model's state constraints.
-@SuppressWarnings("deprecation") // Onlooker is a released supertype.
-public interface Constrained extends DefaultMonitor, Onlooker {
+public interface Constrained extends DefaultMonitor {
 
     /// Returns the monitor that evaluates the model's claims, including its constraints.
     Monitor claims();
@@ -37,13 +35,5 @@ public interface Constrained extends DefaultMonitor, Onlooker {
     @Override
     default long[] tuples() {
         return claims().tuples();
-    }
-
-    /// The older name of [#stepContext].
-    ///
-    /// @deprecated call [#stepContext]
-    @Deprecated
-    default int stepView(int[] state) {
-        return stepContext(state);
     }
 }

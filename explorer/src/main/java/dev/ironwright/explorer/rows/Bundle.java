@@ -66,34 +66,6 @@ public final class Bundle extends Moves {
         return transitionRows;
     }
 
-    /// Returns the number of non-empty rows.
-    ///
-    /// @deprecated use [#allRows]
-    @Deprecated
-    public int rows() {
-        return nonEmptyRows().size();
-    }
-
-    /// Returns a non-empty row.
-    ///
-    /// @deprecated use [#allRows]
-    @Deprecated
-    public Row row(int rowIndex) {
-        return nonEmptyRows().get(rowIndex);
-    }
-
-    /// Returns the index of a non-empty row's first transition in this bundle.
-    ///
-    /// @deprecated use [#ordinalAt]
-    @Deprecated
-    public int ordinal(int rowIndex) {
-        return nonEmptyRows().subList(0, rowIndex).stream().mapToInt(Row::size).sum();
-    }
-
-    private List<Row> nonEmptyRows() {
-        return transitionRows.stream().filter(transitionRow -> transitionRow.size > 0).toList();
-    }
-
     /// Returns the row that contains a move.
     public Row rowAt(int changingTransitionIndex) {
         return rowByTransition[changingTransitionIndex];

@@ -25,21 +25,6 @@ public final class Channels {
         boolean test(int hostIndex, Message message);
     }
 
-    /// Creates channels with their own lock and the model's default equivalence.
-    public Channels(
-            Instance instance,
-            int firstChannelSlot,
-            boolean limitsPacketBitsForTests,
-            Receives canReceive) {
-        this(
-                instance,
-                firstChannelSlot,
-                limitsPacketBitsForTests,
-                canReceive,
-                StateEquivalence.of(instance.model()),
-                new Object());
-    }
-
     /// @param limitsPacketBitsForTests whether only a few packets get a bit in a [PacketSet]
     /// @param tablesLock the lock on the tables, which guards all changes to the channels
     public Channels(

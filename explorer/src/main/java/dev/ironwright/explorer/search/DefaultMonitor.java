@@ -60,8 +60,7 @@ public interface DefaultMonitor extends Monitor {
     }
 
     @Override
-    @Deprecated
-    default Optional<AbstractRun> beside(int claimIndex, List<int[]> traceStates) {
+    default Optional<AbstractRun> specificationTrace(int claimIndex, List<int[]> traceStates) {
         return Optional.empty();
     }
 

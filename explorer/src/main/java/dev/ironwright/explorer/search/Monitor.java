@@ -10,11 +10,11 @@ import dev.ironwright.protocols.Claim;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -22,8 +22,7 @@ import java.util.stream.IntStream;
 /// and transitions of a search.
 ///
 /// States are vectors of value ids, and claims are identified by their index in the model.
-/// Implementations must be thread-safe. A method that replaces a deprecated one calls it by
-/// default, so an implementation may override either.
+/// Implementations must be thread-safe.
 public interface Monitor {
 
     /// Indicates that no claim is violated.
@@ -81,12 +80,6 @@ public interface Monitor {
     ///
     /// @param stepContextId the [#stepContext] of the state
     default boolean allowsStuttering(int stepContextId, int[] state) {
-        return rightAtRest(stepContextId, state);
-    }
-
-    /// @deprecated override and call [#allowsStuttering]
-    @Deprecated
-    default boolean rightAtRest(int stepContextId, int[] state) {
         return false;
     }
 
@@ -99,12 +92,6 @@ public interface Monitor {
     /// Returns the visibility analysis for partial-order reduction, or empty if any step may be
     /// visible.
     default Optional<Function<LocalGraph, ClaimVisibility>> visibilityAnalysis() {
-        return sight();
-    }
-
-    /// @deprecated override and call [#visibilityAnalysis]
-    @Deprecated
-    default Optional<Function<LocalGraph, ClaimVisibility>> sight() {
         return Optional.empty();
     }
 
@@ -118,14 +105,6 @@ public interface Monitor {
     /// `e` has bit `e + 1`. The array must not be modified.
     default long[] rightEvents(int stepContextId) {
         return NO_EVENTS;
-    }
-
-    /// Returns true if the event is cached as satisfying all step claims in this context.
-    ///
-    /// @deprecated the search calls [#rightEvents] instead
-    @Deprecated
-    default boolean knownRight(int stepContextId, int eventId) {
-        return BitSet.valueOf(rightEvents(stepContextId)).get(eventId + 1);
     }
 
     /// Returns true if [#direct] is supported.
@@ -185,13 +164,12 @@ public interface Monitor {
     /// Verifies that the claims evaluated since the last call are invariant under the symmetry.
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException if a claim is not symmetric
-    default void checkSymmetry() {
-        checkLikeness();
-    }
+    default void checkSymmetry() {}
 
-    /// @deprecated override and call [#checkSymmetry]
-    @Deprecated
-    default void checkLikeness() {}
+    /// Does the divisible part of [#checkSymmetry] in advance.
+    ///
+    /// @param allThreads runs a task on every thread, and waits for them
+    default void checkSymmetryInParallel(Consumer<Runnable> allThreads) {}
 
     /// Returns the claim instantiated with the values that violate it.
     ///
@@ -201,13 +179,7 @@ public interface Monitor {
 
     /// Returns the specification's behaviour along these states, if the violated claim is a
     /// refinement.
-    default Optional<AbstractRun> specificationTrace(int claimIndex, List<int[]> traceStates) {
-        return beside(claimIndex, traceStates);
-    }
-
-    /// @deprecated call [#specificationTrace]. [DefaultMonitor] implements this method.
-    @Deprecated
-    Optional<AbstractRun> beside(int claimIndex, List<int[]> traceStates);
+    Optional<AbstractRun> specificationTrace(int claimIndex, List<int[]> traceStates);
 
     /// Returns the number of tuples for which each claim was evaluated, by claim index.
     long[] tuples();

@@ -235,13 +235,6 @@ public final class SymmetrySampling {
         return newSampler(stateSamplers, INITIAL_STATE_COMPARISONS, stateCandidates);
     }
 
-    /// @deprecated use [#newClaimSamplers], whose workers share their initial budget
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Sampler newClaimSampler() {
-        return newClaimSamplers().get();
-    }
-
     /// Returns each worker's sampler of the evaluations of a claim.
     public ThreadLocal<Sampler> newClaimSamplers() {
         var candidates = new AtomicLong();

@@ -136,11 +136,6 @@ public final class Journal {
     private boolean isRecording;
     private boolean isInNestedComputation;
 
-    /// Creates a journal that belongs to no tables.
-    public Journal() {
-        this(new Object());
-    }
-
     /// @param tablesLock the lock on the tables
     Journal(Object tablesLock) {
         this.tablesLock = tablesLock;

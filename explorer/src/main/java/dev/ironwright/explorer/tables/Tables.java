@@ -191,13 +191,6 @@ public final class Tables implements SlotValues {
         }
     }
 
-    /// @deprecated use [#replayJournal]
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public void retell(ImmutableLongArray savedJournal) {
-        replayJournal(savedJournal);
-    }
-
     /// Returns the equivalence that decides which values share an id.
     public StateEquivalence equivalence() {
         return equivalence;
@@ -426,17 +419,6 @@ public final class Tables implements SlotValues {
         synchronized (this) {
             return invoker.invoke(invokedClass, methodName, modelCall, toModelError);
         }
-    }
-
-    /// @deprecated use [#invoke]
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public <T> T ask(
-            Class<?> invokedClass,
-            String methodName,
-            Supplier<T> modelCall,
-            Function<Throwable, Mistake> toModelError) {
-        return invoke(invokedClass, methodName, modelCall, toModelError);
     }
 
     /// Converts an exception into a model error, if model code appears in its stack trace.

@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.explorer.AbstractRun;
-import dev.ironwright.explorer.partialorder.ClaimVisibility;
-import dev.ironwright.explorer.partialorder.LocalGraph;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
@@ -20,10 +17,7 @@ import dev.ironwright.protocols.model.Model;
 
 import org.junit.jupiter.api.Test;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
 
 class EngineContractsTest {
 
@@ -73,46 +67,5 @@ class EngineContractsTest {
         assertEquals(0, channel.without(content, 0));
         assertEquals(content, channel.computeAfterSending(0, channel.bundle(List.of(new Note()))));
         assertTrue(tables.journal().drain().isEmpty());
-    }
-
-    /// A monitor written against the deprecated method names.
-    private record Legacy(List<String> calls) implements DefaultMonitor {
-        @Override
-        @Deprecated
-        public boolean rightAtRest(int context, int[] state) {
-            return calls.add("rightAtRest");
-        }
-
-        @Override
-        @Deprecated
-        public Optional<Function<LocalGraph, ClaimVisibility>> sight() {
-            calls.add("sight");
-            return Optional.empty();
-        }
-
-        @Override
-        @Deprecated
-        public void checkLikeness() {
-            calls.add("checkLikeness");
-        }
-
-        @Override
-        @Deprecated
-        public Optional<AbstractRun> beside(int claim, List<int[]> states) {
-            calls.add("beside");
-            return Optional.empty();
-        }
-    }
-
-    @Test
-    void newMonitorMethodsDelegateToOverriddenDeprecatedMethods() {
-        var monitor = new Legacy(new ArrayList<>());
-
-        assertTrue(monitor.allowsStuttering(0, new int[0]));
-        assertTrue(monitor.visibilityAnalysis().isEmpty());
-        monitor.checkSymmetry();
-        assertTrue(monitor.specificationTrace(0, List.of()).isEmpty());
-
-        assertEquals(List.of("rightAtRest", "sight", "checkLikeness", "beside"), monitor.calls());
     }
 }

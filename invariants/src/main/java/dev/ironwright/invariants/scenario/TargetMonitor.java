@@ -106,8 +106,7 @@ record TargetMonitor(
     }
 
     @Override
-    @Deprecated
-    public Optional<AbstractRun> beside(int claimIndex, List<int[]> states) {
+    public Optional<AbstractRun> specificationTrace(int claimIndex, List<int[]> states) {
         return claimMonitor.specificationTrace(claimIndex, states);
     }
 

@@ -3,6 +3,7 @@ package dev.ironwright.launcher.architecture;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMembers;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.google.common.collect.ImmutableSet;
@@ -161,6 +162,13 @@ class ArchitectureTest {
                                                             + "\\.(of|all|estimateAndAdvise|applyBestAdvice)\\(.*")))
                 .because("both front ends must run the same request from invariants/operations")
                 .check(code);
+    }
+
+    @Test
+    void nothingIsDeprecated() {
+        var reason = "what the manual teaches stays, and everything else can simply change";
+        noClasses().should().beAnnotatedWith(Deprecated.class).because(reason).check(code);
+        noMembers().should().beAnnotatedWith(Deprecated.class).because(reason).check(code);
     }
 
     @Test

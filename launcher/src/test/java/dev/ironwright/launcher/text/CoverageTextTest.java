@@ -63,7 +63,7 @@ class CoverageTextTest {
 
     @Test
     void warnsOfAPremiseThatIsNeverTrue() {
-        var claim = new ClaimCoverage("Lock", 9, Map.of("two hold it", 0L));
+        var claim = new ClaimCoverage("Lock", 9, Map.of("two hold it", 0L), false);
         var coverage = new Coverage(List.of(), List.of(claim));
         var report = Reports.of(new Verdict.Holds(), coverage, Reports.LOCK);
         assertEquals(

@@ -36,7 +36,7 @@ final class Reports {
                 plan,
                 verdict,
                 census,
-                new Report.Reached(coverage, Map.of(), List.of()),
+                new Report.Reached(coverage, Map.of(), List.of(), List.of()),
                 Report.Manner.WHOLE);
     }
 

@@ -122,7 +122,7 @@ class VerdictSentenceTest {
                         Plan.DEFAULT,
                         new Verdict.HoldsWithin(Limit.MEMORY, 11, List.of()),
                         new Census(stateCount, stateCount, 11, 0, 0, Duration.ZERO),
-                        new Report.Reached(Reports.EVERYTHING, Map.of(), List.of()),
+                        new Report.Reached(Reports.EVERYTHING, Map.of(), List.of(), List.of()),
                         Report.Manner.WHOLE);
         return new VerdictSentence(report).fullSentence().toString();
     }

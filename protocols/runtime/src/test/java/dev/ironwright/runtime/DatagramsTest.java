@@ -155,7 +155,11 @@ final class DatagramsTest {
                 false,
                 true,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(),
+                ClusterConfiguration.Access.UNRESTRICTED);
     }
 
     /// The system picks a UDP port even if a TCP socket has that number, so TCP picks it here.

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
@@ -102,7 +103,12 @@ public final class LocalCluster implements AutoCloseable {
                 false,
                 udp,
                 Optional.of(0),
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(),
+                new ClusterConfiguration.Access(
+                        certificate.isPresent(), Set.of(), certificate.isPresent()));
     }
 
     RunningServer running(int index) {

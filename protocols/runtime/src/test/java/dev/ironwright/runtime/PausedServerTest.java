@@ -33,7 +33,11 @@ class PausedServerTest {
                 false,
                 false,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(),
+                ClusterConfiguration.Access.UNRESTRICTED);
     }
 
     private List<String> startRecording(TcpTransport transport) {

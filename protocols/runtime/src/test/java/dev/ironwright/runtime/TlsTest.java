@@ -135,7 +135,10 @@ final class TlsTest {
                             base.udp(),
                             base.status(),
                             base.log(),
-                            Optional.of(0));
+                            Optional.of(0),
+                            base.healthAddress(),
+                            base.timers(),
+                            base.access());
             var log = new ServerLog(cluster.server(0), InstantSource.system(), lines::add);
             try (var _ = RedisListener.open(ECHO, cluster.server(0), configuration, log)) {
                 int port = Integer.parseInt(lines.getFirst().replaceFirst(".* on port ", ""));

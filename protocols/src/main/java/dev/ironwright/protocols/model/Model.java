@@ -55,17 +55,6 @@ public record Model(
         List<PictureType> pictures,
         Optional<Protocol<?>> protocol) {
 
-    /// A model that is set up by a default instance of its class.
-    public Model(
-            Class<? extends Protocol<?>> protocolClass,
-            BoundsType bounds,
-            List<ActionType> actions,
-            List<ClaimType> claims,
-            List<StepLimit> stepConstraints,
-            List<PictureType> pictures) {
-        this(protocolClass, bounds, actions, claims, stepConstraints, pictures, Optional.empty());
-    }
-
     /// A model without pictures.
     public Model(
             Class<? extends Protocol<?>> protocolClass,
@@ -73,7 +62,7 @@ public record Model(
             List<ActionType> actions,
             List<ClaimType> claims,
             List<StepLimit> stepConstraints) {
-        this(protocolClass, bounds, actions, claims, stepConstraints, List.of());
+        this(protocolClass, bounds, actions, claims, stepConstraints, List.of(), Optional.empty());
     }
 
     /// A model without step constraints or pictures.
@@ -147,7 +136,8 @@ public record Model(
                         .filter(memberType -> isConcreteSubtype(memberType, Picture.class))
                         .map(memberType -> PictureType.of(memberType, modelTypes))
                         .sorted(Comparator.comparing(PictureType::name))
-                        .toList());
+                        .toList(),
+                Optional.empty());
     }
 
     private static ClaimType.ModelTypes modelTypesOf(

@@ -156,22 +156,6 @@ public final class StepRunner {
         };
     }
 
-    /// @deprecated use [#evaluate]
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static Outcome<?> answer(
-            Action<?> action, Object state, Object extraInput, Local local) {
-        return evaluate(action, state, extraInput, local);
-    }
-
-    /// @deprecated use [#applyStepConstraints]
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Outcome<?> taken(
-            Action<?> action, Object state, Object extraInput, Local local, Outcome<?> outcome) {
-        return applyStepConstraints(action, state, extraInput, local, outcome);
-    }
-
     private <S> Outcome<?> removeViolatingMoves(
             Action<?> action,
             Object state,

@@ -24,7 +24,8 @@ class ChangedLinesTest {
                         List.of(
                                 new Variant.Hunk(3, List.of("old"), List.of("two", "three")),
                                 new Variant.Hunk(7, List.of("gone"), List.of()),
-                                new Variant.Hunk(9, List.of("x"), List.of("not there"))));
+                                new Variant.Hunk(9, List.of("x"), List.of("not there"))),
+                        false);
         assertEquals(
                 List.of(new ChangedLines.LineRange(2, 3)),
                 ChangedLines.locate(variant, "one\n    two\n  three\nfour\n"));

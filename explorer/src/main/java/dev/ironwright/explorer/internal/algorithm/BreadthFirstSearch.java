@@ -427,7 +427,8 @@ final class BreadthFirstSearch implements SearchAlgorithm {
                         + uncachedCounters.mapToLong(ActionOutcomeCounters::evaluationCount).sum(),
                 Duration.ofNanos(elapsedNanos()),
                 context.plan().storage().identity(),
-                memoryFootprint());
+                memoryFootprint(),
+                Optional.empty());
     }
 
     private long sumOverWorkers(ToLongFunction<SearchWorker> workerCounter) {

@@ -391,7 +391,8 @@ final class ClusterSearch implements SearchAlgorithm {
                 clusterTotals.actionEvaluationCount(),
                 Duration.ofNanos(elapsedNanos()),
                 Identity.FINGERPRINT,
-                new Footprint(0, 0, 0, MemoryLimit.usedHeapBytes(), clusterTotals.writtenBytes()));
+                new Footprint(0, 0, 0, MemoryLimit.usedHeapBytes(), clusterTotals.writtenBytes()),
+                Optional.empty());
     }
 
     @Override

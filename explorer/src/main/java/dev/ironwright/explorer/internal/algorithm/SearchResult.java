@@ -329,7 +329,9 @@ public final class SearchResult {
                 stoppedEarly ? forecast : Optional.empty(),
                 pruningBoundary(verdict),
                 additionalVerdicts(),
-                hasHungStep() ? List.of() : UnknownHosts.in(transitionTables));
+                hasHungStep() ? List.of() : UnknownHosts.in(transitionTables),
+                List.of(),
+                false);
     }
 
     /// Returns all verdicts except the first, for a search that continues after a violation.

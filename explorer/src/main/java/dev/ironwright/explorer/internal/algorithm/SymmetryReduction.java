@@ -9,7 +9,6 @@ import dev.ironwright.explorer.equivalence.SymmetryScan;
 import dev.ironwright.explorer.internal.trace.PathBuilder;
 import dev.ironwright.explorer.internal.trace.PredecessorLookup;
 import dev.ironwright.explorer.internal.trace.SymmetryPathBuilder;
-import dev.ironwright.explorer.search.InternalMonitor;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.search.SearchFindings;
 import dev.ironwright.explorer.search.SearchWorker;
@@ -192,9 +191,7 @@ final class SymmetryReduction implements StateReduction {
         // first.
         equivarianceChecker.checkNewResults();
         symmetry.sampling().throwIfAsymmetric();
-        if (claimMonitor instanceof InternalMonitor monitor) {
-            monitor.checkSymmetryInParallel(pool::runOnAllThreads);
-        }
+        claimMonitor.checkSymmetryInParallel(pool::runOnAllThreads);
     }
 
     private void limitUnreachedChecks(long limit) {

@@ -9,7 +9,6 @@ import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.induction.inference.InferenceRequest;
 import dev.ironwright.invariants.induction.inference.InvariantInferrer;
-import dev.ironwright.invariants.induction.inference.ProofTarget;
 import dev.ironwright.invariants.induction.lemma.LemmaFinder;
 import dev.ironwright.protocols.model.Instance;
 
@@ -74,15 +73,7 @@ public final class Induction {
             InferenceRequest request,
             Control control,
             Consumer<String> progressListener) {
-        return infer(
-                instance, request, new TimeBudget(request.limits(), control), progressListener);
-    }
-
-    private static InferenceOutcome infer(
-            Instance instance,
-            InferenceRequest request,
-            TimeBudget budget,
-            Consumer<String> progressListener) {
+        var budget = new TimeBudget(request.limits(), control);
         var slicedInstance =
                 new ModelSlicer(instance).sliceTo(request.propertyNames(), List.of(), false);
         var inferrer =
@@ -94,38 +85,5 @@ public final class Induction {
                         progressListener);
         HangGuard.runWithWatchdog(Plan.DEFAULT.stepTime(), budget, inferrer::run);
         return inferrer.bestOutcomeSoFar();
-    }
-
-    /// Infers lemmas at the instance, and then at the target's nearby instances, until they complete
-    /// the target's proof. Returns the last ones. They are candidates: only that proof confirms them.
-    ///
-    /// @deprecated use `prove`, which searches for lemmas, or [#infer]
-    @Deprecated
-    @CheckReturnValue
-    public static InferenceOutcome inferForProof(
-            Instance instance,
-            InferenceRequest request,
-            ProofTarget target,
-            Control control,
-            Consumer<String> progressListener) {
-        var budget = new TimeBudget(request.limits(), control);
-        var names = request.propertyNames();
-        var others =
-                target.nearbyInstances().stream()
-                        .filter(target.covers())
-                        .filter(it ->
-                                names.stream().allMatch(name -> it.model().claim(name).isPresent()))
-                        .iterator();
-        var outcome = infer(instance, request, budget, progressListener);
-        while (outcome instanceof InferenceOutcome.Inductive found
-                && !target.isProvedWith().test(found.lemmas())
-                && others.hasNext()
-                && !budget.isExhausted()) {
-            if (infer(others.next(), request, budget, progressListener)
-                    instanceof InferenceOutcome.Inductive next) {
-                outcome = next;
-            }
-        }
-        return outcome;
     }
 }

@@ -253,13 +253,6 @@ public record InductionReport(
         return claimNames;
     }
 
-    /// @deprecated Use [#brokenClaimNames].
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Set<String> broken() {
-        return brokenClaimNames();
-    }
-
     /// The verdict in reports: `inductive`, `not-inductive` or `unknown`.
     public String verdict() {
         if (isRefuted()) {

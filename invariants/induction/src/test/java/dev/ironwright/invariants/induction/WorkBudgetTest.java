@@ -15,7 +15,6 @@ import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.induction.inference.InferenceRequest;
 import dev.ironwright.invariants.induction.inference.InvariantInferrer;
-import dev.ironwright.invariants.induction.inference.ProofTarget;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
@@ -108,24 +107,5 @@ class WorkBudgetTest {
                         InferenceOutcome.Unknown.class,
                         Induction.infer(permit(), request, new Control(), _ -> {}));
         assertTrue(outcome.reason().startsWith("the work limit"), outcome::reason);
-    }
-
-    @Test
-    @SuppressWarnings("deprecation")
-    void releasedInferenceForAProofContinuesUntilTheProofSucceeds() {
-        var attempts = new ArrayList<List<InferenceOutcome.InferredLemma>>();
-        var target =
-                new ProofTarget(
-                        _ -> true,
-                        List.of(permit(), permit(), permit()),
-                        List.of(),
-                        lemmas -> attempts.add(lemmas) && attempts.size() == 2);
-        var request = new InferenceRequest(PROPERTIES, InductionLimits.DEFAULT, PLAN, _ -> true);
-        var outcome = Induction.inferForProof(permit(), request, target, new Control(), _ -> {});
-
-        assertEquals(2, attempts.size());
-        assertEquals(
-                attempts.getLast(),
-                assertInstanceOf(InferenceOutcome.Inductive.class, outcome).lemmas());
     }
 }

@@ -201,7 +201,13 @@ public record CheckDocument(LivenessReport checkResult, Loaded model, boolean st
         return report.withVerdict(verdict)
                 .withRemarks(
                         new Remarks(
-                                OptionalInt.empty(), Optional.empty(), pruningSummary, List.of()));
+                                OptionalInt.empty(),
+                                Optional.empty(),
+                                pruningSummary,
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                false));
     }
 
     private CounterexampleWriter counterexampleWriter(DocumentBuilder out) {

@@ -4,7 +4,6 @@ import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.partialorder.ClaimVisibility;
 import dev.ironwright.explorer.partialorder.LocalGraph;
 import dev.ironwright.explorer.search.ClaimQuery;
-import dev.ironwright.explorer.search.InternalMonitor;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.symmetry.Symmetry;
 import dev.ironwright.explorer.tables.Arrival;
@@ -47,7 +46,7 @@ import java.util.stream.Stream;
 
 /// The search monitor that evaluates a model's invariants, step invariants, refinements,
 /// constraints and reachability goals. Claims are identified by their index in the model.
-public final class ClaimMonitor implements InternalMonitor {
+public final class ClaimMonitor implements Monitor {
 
     private final CachedClaimChecker[] claimTables;
     private final CachedClaimChecker[] constraintTables;

@@ -21,16 +21,6 @@ public record Variant(
         List<String> goals,
         List<Hunk> hunks,
         boolean symbolic) {
-    /// Creates a variant that does not select a search.
-    public Variant(
-            String name,
-            String description,
-            Optional<String> expectedVerdict,
-            Map<String, String> settings,
-            List<String> goals,
-            List<Hunk> hunks) {
-        this(name, description, expectedVerdict, settings, goals, hunks, false);
-    }
 
     /// A replacement of source lines. The old lines are matched ignoring indentation.
     ///

@@ -334,32 +334,4 @@ public final class Comparison {
         packets.forEach(packet -> countsByPacket.merge(packet, 1, Integer::sum));
         return countsByPacket;
     }
-
-    /// @deprecated Use [#evaluationCount].
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public long cells() {
-        return evaluationCount();
-    }
-
-    /// @deprecated Use [#initialStateCount].
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public long starts() {
-        return initialStateCount();
-    }
-
-    /// @deprecated Use [#mismatchCount].
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public long differing() {
-        return mismatchCount();
-    }
-
-    /// @deprecated Use [#reportedDifferences].
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public List<Difference> shown() {
-        return reportedDifferences();
-    }
 }

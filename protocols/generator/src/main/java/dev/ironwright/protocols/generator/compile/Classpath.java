@@ -52,11 +52,4 @@ public final class Classpath {
                     "cannot locate the jar or folder that contains " + type.getName(), e);
         }
     }
-
-    /// @deprecated Use [#locationOf].
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static Path placeOf(Class<?> type) {
-        return locationOf(type);
-    }
 }

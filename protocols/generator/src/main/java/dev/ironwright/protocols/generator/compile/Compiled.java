@@ -14,11 +14,6 @@ public record Compiled(Map<String, byte[]> classes, List<Fault> errors, List<Fau
         warnings = List.copyOf(warnings);
     }
 
-    /// Creates a result without warnings.
-    public Compiled(Map<String, byte[]> classes, List<Fault> errors) {
-        this(classes, errors, List.of());
-    }
-
     /// A compiler error or warning.
     ///
     /// @param line the line number starting at 1, or 0 if unknown

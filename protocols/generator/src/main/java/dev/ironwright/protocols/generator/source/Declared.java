@@ -95,15 +95,4 @@ public record Declared(TypeDeclaration<?> node, Text text, Class<?> type) {
     public List<FieldDeclaration> fields() {
         return node.getFields();
     }
-
-    /// Returns the method with this name, if there is exactly one.
-    ///
-    /// @deprecated Use [#target] or [#apiMethod], which distinguish overloads.
-    @Deprecated
-    public Optional<MethodDeclaration> method(String name) {
-        var matchingMethods = node.getMethodsByName(name);
-        return matchingMethods.size() == 1
-                ? Optional.of(matchingMethods.getFirst())
-                : Optional.empty();
-    }
 }

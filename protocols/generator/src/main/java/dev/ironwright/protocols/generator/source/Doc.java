@@ -113,11 +113,4 @@ public record Doc(List<String> prose, Map<String, List<String>> parameters) {
         }
         return List.copyOf(lines.subList(startIndex, endIndex));
     }
-
-    /// @deprecated Use [#commentWithTags].
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public List<String> whole() {
-        return commentWithTags();
-    }
 }

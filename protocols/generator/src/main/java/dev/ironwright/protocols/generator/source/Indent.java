@@ -42,25 +42,4 @@ public final class Indent {
         }
         return line.substring(removedSpaceCount);
     }
-
-    /// @deprecated Use [#stripContinuationLines].
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static String cut(String text, int spaceCount) {
-        return stripContinuationLines(text, spaceCount);
-    }
-
-    /// @deprecated Use [#continuationLines].
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static String hang(String text, int spaceCount) {
-        return continuationLines(text, spaceCount);
-    }
-
-    /// @deprecated Use [#allLines].
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static String by(int spaceCount, String text) {
-        return allLines(spaceCount, text);
-    }
 }

@@ -8,7 +8,6 @@ import com.github.javaparser.ast.ImportDeclaration;
 import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.body.MethodDeclaration;
 import com.github.javaparser.ast.body.Parameter;
-import com.github.javaparser.ast.body.RecordDeclaration;
 import com.github.javaparser.ast.body.TypeDeclaration;
 
 import dev.ironwright.protocols.loader.ResolvedSources;
@@ -26,9 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// A model together with its parsed source files, whose names are resolved to [Symbols].
 ///
@@ -42,15 +38,6 @@ public record ModelSource(
         List<Declared> types,
         List<ImportDeclaration> imports,
         Optional<String> targetPackage) {
-
-    /// Creates a source whose code is generated in the default package for its protocol.
-    public ModelSource(
-            Model model,
-            List<Declared> homes,
-            List<Declared> types,
-            List<ImportDeclaration> imports) {
-        this(model, homes, types, imports, Optional.empty());
-    }
 
     /// Returns a copy with the given [#targetPackage].
     public ModelSource withTargetPackage(Optional<String> packageName) {
@@ -110,7 +97,8 @@ public record ModelSource(
                         model,
                         selection.homes(),
                         selection.movedTypes(roles),
-                        List.copyOf(imports));
+                        List.copyOf(imports),
+                        Optional.empty());
         CheckerOnly.mark(source);
         UniqueNames.assign(source, roles);
         return source;
@@ -229,13 +217,6 @@ public record ModelSource(
         return homes.stream().anyMatch(home -> home.symbol().equals(type));
     }
 
-    /// @deprecated Use [#isHome(Symbol)].
-    @Deprecated
-    public boolean isHome(String name) {
-        return homes.stream()
-                .anyMatch(home -> name.equals(home.name()) || name.equals(home.type().getName()));
-    }
-
     /// Returns the method that runs when the given one is called on the protocol object. Returns
     /// any other symbol unchanged.
     public Symbol implementation(Symbol member) {
@@ -263,62 +244,11 @@ public record ModelSource(
                 .thenComparingInt(declaredType -> declaredType.text().begin(declaredType.node()));
     }
 
-    /// @deprecated Use [Symbols#of], which resolves a name at its location.
-    @Deprecated
-    public Optional<Class<?>> imported(String name) {
-        return types.stream()
-                .flatMap(type -> allNestedClasses(type.type()))
-                .filter(type ->
-                        type.getSimpleName().equals(name)
-                                && isImported(type.getDeclaringClass(), name))
-                .findFirst();
-    }
-
-    private boolean isImported(Class<?> owner, String name) {
-        var prefix = owner.getCanonicalName();
-        return imports.stream()
-                .anyMatch(importDeclaration ->
-                        importDeclaration
-                                .getNameAsString()
-                                .equals(
-                                        importDeclaration.isAsterisk()
-                                                ? prefix
-                                                : prefix + "." + name));
-    }
-
-    private static Stream<Class<?>> allNestedClasses(Class<?> type) {
-        return Arrays.stream(type.getDeclaredClasses())
-                .flatMap(nestedClass ->
-                        Stream.concat(Stream.of(nestedClass), allNestedClasses(nestedClass)));
-    }
-
     /// Returns the element of [#types] that is or encloses the class.
     public Optional<Declared> outermost(Class<?> type) {
         return types.stream()
                 .filter(declaredType -> findDeclaration(declaredType, type).isPresent())
                 .findFirst();
-    }
-
-    /// @deprecated Use [Symbols#of], which resolves a name at its location.
-    @Deprecated
-    public Stream<String> staticImports(Declared declaringType, Set<String> identifiers) {
-        return declaringType
-                .symbol()
-                .members()
-                .filter(Symbol::isStatic)
-                .map(Symbol::name)
-                .filter(name ->
-                        identifiers.contains(name) && isImported(declaringType.type(), name));
-    }
-
-    /// @deprecated Use [Symbol#declaration].
-    @Deprecated
-    public boolean isOwn(ImportDeclaration importDeclaration) {
-        return types.stream()
-                .anyMatch(type ->
-                        importDeclaration
-                                .getNameAsString()
-                                .startsWith(type.type().getPackageName() + "."));
     }
 
     /// Returns the protocol's `setup` method, which may be inherited.
@@ -332,26 +262,6 @@ public record ModelSource(
                         new Ungeneratable(
                                 "cannot find the source of the setup method; declare it in "
                                         + protocol().name()));
-    }
-
-    /// @deprecated Use [Declared#componentNames].
-    @Deprecated
-    public Set<String> componentNames() {
-        return types.stream()
-                .flatMap(type -> type.node().findAll(RecordDeclaration.class).stream())
-                .flatMap(record -> record.getParameters().stream())
-                .map(Parameter::getNameAsString)
-                .collect(Collectors.toSet());
-    }
-
-    /// @deprecated Use [Symbol#references].
-    @Deprecated
-    public boolean isUsedOutside(TypeDeclaration<?> type, String memberName) {
-        return Symbols.of(type).stream()
-                .flatMap(Symbol::members)
-                .filter(member -> member.name().equals(memberName))
-                .flatMap(member -> member.references().stream())
-                .anyMatch(reference -> !type.isAncestorOf(reference));
     }
 
     /// Returns the record that configures hosts: the parameters record if the bounds contain

@@ -45,18 +45,6 @@ public record HostCode(
         boolean replacesState,
         Set<String> assigned) {
 
-    /// Creates a host whose actions may read and replace the whole state.
-    public HostCode(
-            Role role,
-            StartText start,
-            List<ActionText> actions,
-            List<String> constants,
-            List<String> helpers,
-            boolean performs,
-            boolean sends) {
-        this(role, start, actions, constants, helpers, performs, sends, true, true, Set.of());
-    }
-
     /// Names of methods that every host may have.
     static final Set<String> RESERVED_METHOD_NAMES =
             Set.of("snapshot", "become", "perform", "startOf", "initial", "toString");

@@ -38,12 +38,6 @@ public final class HostMembers {
                                 copiedMember -> Symbols.declaredBy(copiedMember).contains(member));
     }
 
-    /// @deprecated Use [Symbols#declaredBy].
-    @Deprecated
-    public static boolean declares(BodyDeclaration<?> member, String name) {
-        return Symbols.declaredBy(member).stream().anyMatch(symbol -> symbol.name().equals(name));
-    }
-
     private static boolean isCopiedToHost(BodyDeclaration<?> member, Role role) {
         var symbols = Symbols.declaredBy(member);
         if (symbols.isEmpty() || CheckerOnly.isOmitted(member)) {

@@ -7,7 +7,6 @@ import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.ModelSource;
 import dev.ironwright.protocols.generator.source.SupportTypes;
 import dev.ironwright.protocols.generator.source.Symbol;
-import dev.ironwright.protocols.generator.source.Symbols;
 
 import java.util.HashSet;
 import java.util.List;
@@ -119,14 +118,5 @@ public record Role(
         return actions.stream()
                 .flatMap(action -> action.components().stream())
                 .anyMatch(model::isBounds);
-    }
-
-    /// @deprecated Use [#readsBounds].
-    @Deprecated
-    public boolean looksAtBounds(String boundsTypeName) {
-        return actions.stream()
-                .flatMap(action -> action.components().stream())
-                .flatMap(component -> Symbols.of(component.getType()).stream())
-                .anyMatch(type -> type.name().equals(boundsTypeName));
     }
 }
