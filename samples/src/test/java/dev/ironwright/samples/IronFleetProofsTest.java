@@ -244,7 +244,7 @@ class IronFleetProofsTest {
                         name,
                         "return Machine.any(bounds.parameters());",
                         """
-                        var log = bounds.opns().stream().map(opn -> QuorumOf2bs.earliestQuorum(votes, bounds.quorum(), opn))
+                        var log = bounds.opns().stream().map(opn -> dev.ironwright.samples.ironrsl.QuorumOf2bs.earliestQuorum(votes, bounds.quorum(), opn))
                                 .map(quorum -> quorum.map(it -> it.vote().val()).orElse(new RequestBatch(List.of()))).toList();
                         var machine = new Machine(bounds.parameters().application(), bounds.parameters().rememberedClients(), log);
                         if (!hasChosenBatches(machine, votes, bounds)) throw new AssertionError("vacuous");

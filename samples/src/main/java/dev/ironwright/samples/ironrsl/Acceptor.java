@@ -53,7 +53,7 @@ public record Acceptor(
     /// Returns whether the log has room for a batch in slot `opn`. Later slots do not count,
     /// because they cannot be truncated before this one is decided.
     @Opaque
-    boolean hasRoomFor(RequestBatch batch, long opn, Parameters parameters) {
+    public boolean hasRoomFor(RequestBatch batch, long opn, Parameters parameters) {
         long limit = parameters.maxLogBytes();
         // The number of slots already bounds small batches, which saves a scan of the log.
         if (limit == 0 || batch.bytes() <= limit / parameters.maxLogLength()) return true;
@@ -87,7 +87,7 @@ public record Acceptor(
 
     /// The slot that a quorum is known to have reached.
     @Opaque
-    long nthHighestCheckpoint(int n) {
+    public long nthHighestCheckpoint(int n) {
         var sortedCheckpoints = new ArrayList<>(lastCheckpointedOperation);
         sortedCheckpoints.sort(Collections.reverseOrder());
         return sortedCheckpoints.get(n - 1);

@@ -14,12 +14,12 @@ public record Ballot(long seqno, int proposerId) implements Comparable<Ballot> {
     }
 
     /// IronFleet's BalLt.
-    boolean isBefore(Ballot other) {
+    public boolean isBefore(Ballot other) {
         return compareTo(other) < 0;
     }
 
     /// IronFleet's BalLeq.
-    boolean isAtMost(Ballot other) {
+    public boolean isAtMost(Ballot other) {
         return compareTo(other) <= 0;
     }
 

@@ -41,7 +41,7 @@ public record Election(
     }
 
     /// All that were received and not executed, the oldest first.
-    List<Request> pendingRequests() {
+    public List<Request> pendingRequests() {
         return concat(requestsReceivedPrevEpochs, requestsReceivedThisEpoch);
     }
 
@@ -113,7 +113,7 @@ public record Election(
 
     /// Returns whether a request is already pending or the pending ones leave room for it.
     @Opaque
-    boolean hasRoomFor(Request request, Parameters parameters) {
+    public boolean hasRoomFor(Request request, Parameters parameters) {
         long limit = parameters.maxQueueBytes();
         long count = (long) requestsReceivedThisEpoch.size() + requestsReceivedPrevEpochs.size();
         // Small requests in a short queue need no scan. They add up to a fraction of the limit.
@@ -165,7 +165,8 @@ public record Election(
 
     /// Drops executed requests. `executedSeqnos` holds each client's last executed sequence number.
     @Opaque
-    static List<Request> withoutExecuted(List<Request> requests, Map<HostId, Long> executedSeqnos) {
+    public static List<Request> withoutExecuted(
+            List<Request> requests, Map<HostId, Long> executedSeqnos) {
         return filter(
                 requests, each -> each.seqno() > executedSeqnos.getOrDefault(each.client(), -1L));
     }

@@ -29,14 +29,14 @@ public record Executor(
     record Executed(Executor executor, RequestBatch batch, List<Reply> replies) {}
 
     /// The state of the application after a batch, and its replies.
-    record BatchResult(Application.State state, List<Reply> replies) {}
+    public record BatchResult(Application.State state, List<Reply> replies) {}
 
     static Executor initial(Application.State app) {
         return new Executor(app, 0, new Ballot(0, 0), Optional.empty(), ReplyCache.EMPTY);
     }
 
     /// True when a vote for this slot is still of use.
-    boolean isUndecided(long opn) {
+    public boolean isUndecided(long opn) {
         return opsComplete < opn || opsComplete == opn && nextOpToExecute.isEmpty();
     }
 
@@ -56,7 +56,7 @@ public record Executor(
 
     /// Applies a batch to a state, as a single machine would.
     @Opaque
-    static BatchResult applyBatch(Application.State app, RequestBatch batch) {
+    public static BatchResult applyBatch(Application.State app, RequestBatch batch) {
         var state = app;
         var replies = new ArrayList<Reply>();
         for (var request : batch.requests()) {

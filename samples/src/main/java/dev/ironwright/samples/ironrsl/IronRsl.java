@@ -92,12 +92,12 @@ public final class IronRsl
             return contacts.contains(replica) && (seqno == 1 || laterContacts.contains(replica));
         }
 
-        int quorum() {
+        public int quorum() {
             return replicas / 2 + 1;
         }
 
         /// True of the last view that is explored.
-        boolean isLastExploredView(Ballot view) {
+        public boolean isLastExploredView(Ballot view) {
             return view.toViewNumber(replicas) >= replicas + viewChanges;
         }
 
@@ -141,7 +141,7 @@ public final class IronRsl
         ///
         /// @throws IllegalArgumentException if there are too many to enumerate, as with server
         ///   parameters
-        List<Long> opns() {
+        public List<Long> opns() {
             if (parameters.maxIntegerVal() > MAX_SLOTS) {
                 throw new IllegalArgumentException(
                         "too many slots to go through: maxIntegerVal="
@@ -156,7 +156,7 @@ public final class IronRsl
         }
 
         /// Returns the possible clock readings for the heartbeat timer.
-        List<Long> heartbeatTimes() {
+        public List<Long> heartbeatTimes() {
             return heartbeatClocks.isEmpty() ? clocks : heartbeatClocks;
         }
 

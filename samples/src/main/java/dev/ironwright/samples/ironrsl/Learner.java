@@ -40,7 +40,7 @@ public record Learner(Ballot maxBallotSeen, Map<Long, LearnerTuple> unexecutedLe
         return new Learner(new Ballot(0, 0), Map.of());
     }
 
-    Optional<LearnerTuple> learnerTupleAt(long opn) {
+    public Optional<LearnerTuple> learnerTupleAt(long opn) {
         return Optional.ofNullable(unexecutedLearnerState.get(opn));
     }
 

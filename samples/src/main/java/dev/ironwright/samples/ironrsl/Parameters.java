@@ -89,20 +89,20 @@ public record Parameters(
 
     /// Returns the text that the log holds for a client's request.
     @Opaque
-    String toLoggedRequest(String request) {
+    public String toLoggedRequest(String request) {
         return application == Application.KEY_VALUE
                 ? new KeyValueQuota(maxStoreBytes, quotaCountsBytes).attachTo(request)
                 : request;
     }
 
     /// Saturating addition: IronFleet's UpperBoundedAddition.
-    long boundedSum(long one, long other) {
+    public long boundedSum(long one, long other) {
         return one > maxIntegerVal - other ? maxIntegerVal : one + other;
     }
 
     /// IronFleet's BoundRequestSequence.
     @Opaque
-    List<Request> boundRequestSequence(List<Request> requestsReceived) {
+    public List<Request> boundRequestSequence(List<Request> requestsReceived) {
         return requestsReceived.size() <= maxIntegerVal
                 ? requestsReceived
                 : requestsReceived.stream().limit(maxIntegerVal).toList();
@@ -123,14 +123,14 @@ public record Parameters(
 
     /// The state of the application that every replica starts with.
     @Opaque
-    Application.State initialState() {
+    public Application.State initialState() {
         return application.initialize(rememberedClients);
     }
 
     /// The caches that a replica may have after it made these replies, if the state of its application
     /// does not remember them.
     @Opaque
-    List<ReplyCache> possibleReplyCaches(ReplyCache old, List<Reply> replies) {
+    public List<ReplyCache> possibleReplyCaches(ReplyCache old, List<Reply> replies) {
         if (rememberedClients > 0) return List.of(old);
         return cacheForgets ? old.possibleUpdates(replies) : List.of(old.withReplies(replies));
     }

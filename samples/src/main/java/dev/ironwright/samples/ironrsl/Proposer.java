@@ -80,7 +80,7 @@ public record Proposer(
     }
 
     @Opaque
-    Map<HostId, Long> unansweredSeqnos(Application.State app, RequestBatch executedBatch) {
+    public Map<HostId, Long> unansweredSeqnos(Application.State app, RequestBatch executedBatch) {
         var remaining = Persistent.copyOf(highestSeqnoRequestedByClientThisView);
         for (var request : executedBatch.requests()) {
             var client = request.client();
@@ -125,7 +125,7 @@ public record Proposer(
     }
 
     /// False if an acceptor that promised has truncated the next slot.
-    boolean isAfterLogTruncationPoint() {
+    public boolean isAfterLogTruncationPoint() {
         return received1bPackets.values().stream()
                 .allMatch(promise -> promise.logTruncationPoint() <= nextOperationNumberToPropose);
     }

@@ -32,7 +32,7 @@ public record Replica(
         return proposer.maxBallotISent1a().proposerId();
     }
 
-    Election election() {
+    public Election election() {
         return proposer.electionState();
     }
 
@@ -65,7 +65,7 @@ public record Replica(
     }
 
     /// Returns true if a quorum has executed a slot that this replica has not.
-    boolean isBehindTheLog() {
+    public boolean isBehindTheLog() {
         return executor.opsComplete() < acceptor.logTruncationPoint();
     }
 

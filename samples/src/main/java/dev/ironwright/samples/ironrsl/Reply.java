@@ -9,11 +9,11 @@ import dev.ironwright.protocols.SessionTable;
 public record Reply(HostId client, long seqno, String reply) {
 
     /// Returns the placeholder that records this request as executed, without its result.
-    Reply discarded() {
+    public Reply discarded() {
         return new Reply(client, seqno, SessionTable.discardedReply(seqno));
     }
 
-    boolean isDiscarded() {
+    public boolean isDiscarded() {
         return seqno >= SessionTable.FIRST_DISCARDABLE && equals(discarded());
     }
 }

@@ -14,19 +14,19 @@ import java.util.Optional;
 @Opaque
 public record ReplyCache(Map<HostId, Reply> replies) {
 
-    static final ReplyCache EMPTY = new ReplyCache(Map.of());
+    public static final ReplyCache EMPTY = new ReplyCache(Map.of());
 
     public ReplyCache {
         replies = Persistent.copyOf(replies);
     }
 
     /// The cached reply that answers this request: that of its client, for no older request.
-    Optional<Reply> cachedReply(HostId client, long seqno) {
+    public Optional<Reply> cachedReply(HostId client, long seqno) {
         return Optional.ofNullable(replies.get(client)).filter(reply -> seqno <= reply.seqno());
     }
 
     /// The cache with these replies in it.
-    ReplyCache withReplies(List<Reply> newReplies) {
+    public ReplyCache withReplies(List<Reply> newReplies) {
         var mergedReplies = Persistent.copyOf(replies);
         for (var reply : newReplies) {
             mergedReplies = mergedReplies.plus(reply.client(), reply);

@@ -26,7 +26,7 @@ public record Request(HostId client, long seqno, String request) {
     }
 
     /// Returns whether both requests have the same client and sequence number.
-    boolean matches(Request other) {
+    public boolean matches(Request other) {
         return seqno == other.seqno && client.equals(other.client);
     }
 }

@@ -8,7 +8,7 @@ import dev.ironwright.samples.raft.Server.Part;
 import java.util.Optional;
 
 /// The leader election actions of Raft.
-interface Elections {
+public interface Elections {
 
     /// A server times out and becomes a candidate for the next term.
     @Triggered(Trigger.TIMEOUT)

@@ -29,26 +29,26 @@ public record Log(List<Entry> entries) {
 
     static final Log EMPTY = new Log(List.of());
 
-    int size() {
+    public int size() {
         return entries.size();
     }
 
     /// Returns the term of the entry at an index, or 0 for index 0.
-    int termAt(int index) {
+    public int termAt(int index) {
         return index == 0 ? 0 : entries.get(index - 1).term();
     }
 
-    int lastTerm() {
+    public int lastTerm() {
         return termAt(size());
     }
 
     /// Returns true if the log has this term at the index.
-    boolean hasEntryAt(int index, int term) {
+    public boolean hasEntryAt(int index, int term) {
         return index <= size() && termAt(index) == term;
     }
 
     /// Returns true if the log has this entry at the index.
-    boolean hasEntryAt(int index, Entry entry) {
+    public boolean hasEntryAt(int index, Entry entry) {
         return index <= size() && entries.get(index - 1).equals(entry);
     }
 

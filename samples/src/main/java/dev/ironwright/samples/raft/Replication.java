@@ -9,7 +9,7 @@ import dev.ironwright.samples.raft.RaftMessage.Appended;
 import dev.ironwright.samples.raft.Server.Part;
 
 /// The log replication and commit actions of Raft.
-interface Replication {
+public interface Replication {
 
     /// Returns a transition that broadcasts AppendEntries for every index of the leader's log.
     static Outcome<Server> replicate(Server leader, Local at) {

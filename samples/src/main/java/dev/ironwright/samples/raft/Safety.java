@@ -7,7 +7,7 @@ import dev.ironwright.samples.raft.RaftMessage.VoteGranted;
 /// The safety properties from figure 3 of the Raft paper, and supporting invariants.
 ///
 /// The network retains every packet, so claims about earlier terms need no history variable.
-interface Safety {
+public interface Safety {
 
     /// Each term has at most one leader: no other server sends AppendEntries in that term.
     record ElectionSafety(At<Server> leader, Packet<AppendEntries> said) implements Invariant {

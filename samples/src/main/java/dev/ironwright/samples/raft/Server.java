@@ -23,11 +23,11 @@ public record Server(int term, Optional<HostId> votedFor, Log log, Part part, in
 
     static final Server INITIAL = new Server(0, Optional.empty(), Log.EMPTY, Part.FOLLOWER, 0);
 
-    boolean leads() {
+    public boolean leads() {
         return part == Part.LEADER;
     }
 
-    boolean isLeaderInTerm(int inTerm) {
+    public boolean isLeaderInTerm(int inTerm) {
         return leads() && term == inTerm;
     }
 
@@ -51,7 +51,7 @@ public record Server(int term, Optional<HostId> votedFor, Log log, Part part, in
     }
 
     /// Returns true if this log contains the message's entry, or the message has none.
-    boolean hasEntryOf(AppendEntries append) {
+    public boolean hasEntryOf(AppendEntries append) {
         return append.entry().stream()
                 .allMatch(entry -> log.hasEntryAt(append.previous() + 1, entry));
     }

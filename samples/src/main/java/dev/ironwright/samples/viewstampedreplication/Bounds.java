@@ -27,12 +27,12 @@ public record Bounds(
 
     /// The size of a quorum, less one. Of 2f + 1 replicas, f may fail at a time. With an even
     /// number, a quorum is still a majority, and so one failure fewer is tolerated.
-    int f() {
+    public int f() {
         return replicas / 2;
     }
 
     /// The primary of this view: the replicas take turns.
-    HostId primary(int view) {
+    public HostId primary(int view) {
         return HostId.of(Replica.class, view % replicas);
     }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /// The recovery protocol (section 4.3 of "Viewstamped Replication Revisited"): a crashed
 /// replica restores its state from the others.
-interface CrashRecovery {
+public interface CrashRecovery {
 
     /// A replica loses its state and restarts. Undelivered packets model a permanent crash.
     @Fault(replayable = true)

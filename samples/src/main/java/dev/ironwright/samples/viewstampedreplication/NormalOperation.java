@@ -5,7 +5,7 @@ import dev.ironwright.samples.viewstampedreplication.ReplicationMessage.*;
 
 /// Normal operation (section 4.1 of "Viewstamped Replication Revisited"): the primary orders
 /// requests, and executes each once a quorum has logged it.
-interface NormalOperation {
+public interface NormalOperation {
 
     /// A client has its reply and makes its next request.
     @Triggered(Trigger.MANUAL)

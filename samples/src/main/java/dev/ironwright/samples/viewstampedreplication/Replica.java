@@ -21,15 +21,15 @@ public record Replica(
 
     static final Replica INITIAL = new Replica(Status.NORMAL, 0, 0, List.of(), 0, 0);
 
-    int opNumber() {
+    public int opNumber() {
         return log.size();
     }
 
-    boolean isNormal() {
+    public boolean isNormal() {
         return status == Status.NORMAL;
     }
 
-    boolean isRecovering() {
+    public boolean isRecovering() {
         return status == Status.RECOVERING;
     }
 

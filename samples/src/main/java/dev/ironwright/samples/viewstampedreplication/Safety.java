@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.StreamSupport;
 
 /// The safety properties of Viewstamped Replication.
-interface Safety {
+public interface Safety {
 
     /// Replicas agree on what they have executed, and in which order.
     record CommittedPrefixAgrees(At<Replica> one, At<Replica> other) implements Invariant {

@@ -10,7 +10,7 @@ import java.util.List;
 
 /// State transfer (section 5.2 of "Viewstamped Replication Revisited"): a lagging replica
 /// fetches the operations that it missed.
-interface StateTransfer {
+public interface StateTransfer {
 
     /// A replica requests state when a message shows that its log or view is behind.
     @When("stateTransfer")

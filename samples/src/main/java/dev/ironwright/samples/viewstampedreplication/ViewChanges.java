@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /// View changes (section 4.2 of "Viewstamped Replication Revisited"): the next primary takes
 /// over with the most recent log.
-interface ViewChanges {
+public interface ViewChanges {
 
     /// A replica times out waiting for the primary or a new view, and starts a view change.
     @Triggered(Trigger.TIMEOUT)

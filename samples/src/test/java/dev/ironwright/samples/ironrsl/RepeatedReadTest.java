@@ -8,6 +8,7 @@ import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.KeyValueQuota;
 import dev.ironwright.protocols.SessionTable;
 import dev.ironwright.samples.RandomRequests;
+import dev.ironwright.samples.ironrsl.lemmas.SingleMachine;
 import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,6 @@ import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.internal.source.ClassPath;
 import dev.ironwright.protocols.loader.internal.source.SourceReader;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -17,6 +16,9 @@ import java.util.stream.Stream;
 /// Reads the source, variant and scenario files packaged with a class in its folder or jar.
 record PackageFiles(Class<?> protocolClass) {
 
+    /// The subpackage for lemmas. No import leads to it, because no protocol refers to its proof.
+    private static final String LEMMA_FOLDER = "lemmas";
+
     private static final Pattern IMPORTED_PACKAGE =
             Pattern.compile("(?m)^import (?:static )?((?:[a-z]\\w*\\.)+)");
 
@@ -25,8 +27,8 @@ record PackageFiles(Class<?> protocolClass) {
         return readMatching(ownFileName()::equals).findFirst();
     }
 
-    /// Returns the Java files of the class's package, and of the packages in the same jar or
-    /// folder that they import from. The class's own file is first.
+    /// Returns the Java files of the class's package and of its lemmas, and of the packages in
+    /// the same jar or folder that they import from. The class's own file is first.
     List<SourceFile> sources() {
         return classPathEntry().stream()
                 .flatMap(classPathEntry -> sourcesWithImports(classPathEntry).stream())
@@ -58,20 +60,27 @@ record PackageFiles(Class<?> protocolClass) {
     }
 
     private List<SourceFile> sourcesWithImports(ClassPathEntry classPathEntry) {
-        var files = new ArrayList<SourceFile>();
-        var visitedFolders = new HashSet<String>();
-        var pendingFolders = new ArrayDeque<>(List.of(packageFolder()));
-        while (!pendingFolders.isEmpty()) {
-            var folder = pendingFolders.remove();
-            if (visitedFolders.add(folder)) {
-                readFolder(classPathEntry, folder, SourceReader::isSource)
-                        .forEach(file -> {
-                            files.add(file);
-                            importedFolders(file).forEach(pendingFolders::add);
-                        });
-            }
+        var files = new ArrayList<>(ownSources(classPathEntry));
+        var visitedFolders = new HashSet<>(List.of(packageFolder(), lemmaFolder()));
+        for (int i = 0; i < files.size(); i++) {
+            importedFolders(files.get(i))
+                    .filter(visitedFolders::add)
+                    .flatMap(folder -> readFolder(classPathEntry, folder, SourceReader::isSource))
+                    .forEach(files::add);
         }
         return files;
+    }
+
+    /// Returns the files of the package and of its lemmas, sorted by name regardless of their
+    /// folder. The prover takes claims in this order, on which the solver's time depends.
+    private List<SourceFile> ownSources(ClassPathEntry classPathEntry) {
+        var lemmas =
+                readFolder(classPathEntry, lemmaFolder(), SourceReader::isSource)
+                        .map(file -> new SourceFile(LEMMA_FOLDER + "/" + file.name(), file.text()));
+        return Stream.concat(
+                        readFolder(classPathEntry, packageFolder(), SourceReader::isSource), lemmas)
+                .sorted(Comparator.comparing(SourceFile::simpleName))
+                .toList();
     }
 
     /// Returns the folders of the packages that a file imports from.
@@ -89,6 +98,10 @@ record PackageFiles(Class<?> protocolClass) {
 
     private String packageFolder() {
         return protocolClass.getPackageName().replace('.', '/');
+    }
+
+    private String lemmaFolder() {
+        return packageFolder() + "/" + LEMMA_FOLDER;
     }
 
     private Optional<ClassPathEntry> classPathEntry() {

@@ -4,7 +4,8 @@ import java.util.List;
 
 /// The name and text of a source file.
 ///
-/// @param name the path as the user wrote it, or a plain name if the file is not on disk
+/// @param name the path as the user wrote it, or a name relative to the model's folder if the
+///   file is not on disk
 public record SourceFile(String name, String text) {
 
     /// Returns the file name without its directory.

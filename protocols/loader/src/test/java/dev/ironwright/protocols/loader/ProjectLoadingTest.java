@@ -96,6 +96,19 @@ class ProjectLoadingTest {
     }
 
     @Test
+    void subpackagesAreFoundBelowAFolderThatIsNotNamedAfterItsPackage() throws IOException {
+        var header = "package toys.lemmas;\nimport dev.ironwright.protocols.*;\nimport toys.Toy;\n";
+        write("copy/lemmas/Plan.java", header + "@ProofOnly interface Plan { Toy toy(Terms t); }");
+        write("copy/lemmas/Terms.java", header + "interface Terms {}");
+        write("copy/other/Plan.java", header + "@ProofOnly interface Other { Toy toy(); }");
+
+        var loaded = Loader.load(write("copy/Toy.java", TOY));
+
+        assertEquals(List.of("Toy.java", "Plan.java", "Terms.java"), files(loaded));
+        assertEquals(List.of(), loaded.warnings());
+    }
+
+    @Test
     void impureHelperFromMainSourcesCausesOnlyWarning() throws IOException {
         source(
                 "main",

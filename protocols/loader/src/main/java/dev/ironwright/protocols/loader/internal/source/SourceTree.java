@@ -34,6 +34,11 @@ public final class SourceTree {
     private final SourceOutline main;
     private final Path folder;
     private final List<Path> sourceRoots = new ArrayList<>();
+
+    /// The first file's package and a dot, if its folder is not named after that package, as in a
+    /// copy of a sample. The subfolders may then hold subpackages. Otherwise it is empty.
+    private final String subpackagePrefix;
+
     private final Map<Path, SourceOutline> outlinesByPath = new HashMap<>();
     private final Map<Path, List<SourceOutline>> outlinesByFolder = new HashMap<>();
     private final Map<String, Map<String, SourceOutline>> typeFilesByPackage = new HashMap<>();
@@ -50,6 +55,9 @@ public final class SourceTree {
         var root = absolutePathOf(folder);
         if (!main.packageName().isEmpty() && root.endsWith(main.packageName().replace('.', '/'))) {
             root = root.resolve(main.packageName().replaceAll("[^.]+\\.?", "../")).normalize();
+            subpackagePrefix = "";
+        } else {
+            subpackagePrefix = main.packageName().isEmpty() ? "" : main.packageName() + ".";
         }
         sourceRoots.add(root);
         if (root.endsWith("java") && root.resolve("../..").normalize().endsWith("src")) {
@@ -117,6 +125,10 @@ public final class SourceTree {
         try {
             sourceRoots.forEach(
                     root -> files.addAll(outlinesIn(root.resolve(packageName.replace('.', '/')))));
+            if (!subpackagePrefix.isEmpty() && packageName.startsWith(subpackagePrefix)) {
+                var subfolder = packageName.substring(subpackagePrefix.length()).replace('.', '/');
+                files.addAll(outlinesIn(folder.resolve(subfolder)));
+            }
         } catch (InvalidPathException _) {
             // This file system cannot have a folder for the package.
         }
@@ -159,11 +171,12 @@ public final class SourceTree {
                     root.relativize(folder)
                             .toString()
                             .replace(root.getFileSystem().getSeparator(), ".");
+            var expectedPackages = List.of(packageName, subpackagePrefix + packageName);
             var files =
                     outlinesIn(folder).stream()
                             .filter(file ->
                                     sourceRoots.size() > 1
-                                            || file.packageName().equals(packageName))
+                                            || expectedPackages.contains(file.packageName()))
                             .toList();
             allFiles.addAll(files);
             // A folder that has only files of other packages is another project.
