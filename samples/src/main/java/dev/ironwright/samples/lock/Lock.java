@@ -12,9 +12,65 @@ import java.util.stream.StreamSupport;
 
 /// IronFleet's distributed lock: hosts pass a lock around a ring, and at most one holds it.
 ///
-/// Each transfer carries an increasing epoch number, so that hosts can reject stale transfers.
-/// The lock is safe even though the network may lose, duplicate, delay and reorder packets.
+/// The network may lose, duplicate, delay and reorder packets, so each transfer carries an epoch
+/// number. That makes the lock safe. A holder releases the lock in the step that sends the next
+/// epoch, so each epoch is sent once, to one host, and only after the previous one has ended.
+/// That host accepts the epoch at most once, because it rejects every transfer that is not newer
+/// than its own epoch. Only the recipient of the latest epoch can therefore hold the lock.
+///
+/// The state, the messages and the two actions come first. The setup, the bounds and the claims
+/// follow, of which [TransferIsHistory], [PastIsPast] and [HolderIsLast] state this argument.
 public final class Lock implements Protocol<Lock.Bounds> {
+
+    /// A host on the ring.
+    ///
+    /// @param epoch the epoch in which it last held the lock; 0 when it never did
+    public record Host(boolean held, @In("epochsFromZero") long epoch) {}
+
+    /// The messages of the protocol.
+    public sealed interface LockMessage extends Message {}
+
+    /// Transfers the lock to the receiver for the given epoch.
+    public record Transfer(long epoch) implements LockMessage {}
+
+    /// Announces that the sender holds the lock in the given epoch.
+    public record Locked(long epoch) implements LockMessage {}
+
+    /// The holder hands the lock to its neighbour on the ring.
+    public record Grant(Bounds bounds) implements HostAction<Host> {
+        @Override
+        public Outcome<Host> step(Host self, Local at) {
+            if (!self.held) return skip("does not hold the lock");
+            if (self.epoch >= bounds.lastEpoch()) return skip("has reached the epoch limit");
+            return to(new Host(false, self.epoch)).send(at.next(), new Transfer(self.epoch + 1));
+        }
+    }
+
+    /// The neighbour takes the lock, unless the transfer is stale.
+    public record Accept() implements Receive<Host, Transfer> {
+        @Override
+        public Outcome<Host> step(Host self, Packet<Transfer> in, Local at) {
+            long epoch = in.message().epoch();
+            if (self.held) return skip("holds the lock");
+            if (epoch <= self.epoch) return skip("the transfer is stale");
+            return to(new Host(true, epoch)).send(in.source(), new Locked(epoch));
+        }
+    }
+
+    @Override
+    public Setup setup(Bounds bounds) {
+        var setup =
+                new Setup()
+                        .hosts(Host.class, bounds.hosts(), at -> Outcome.to(initialHost(at)))
+                        .ghost(new History(List.of(HostId.of(Host.class, 0))))
+                        .over(Network.UNORDERED_DUPLICATING);
+        return bounds.fair ? setup.weaklyFair(Grant.class).fairDelivery() : setup;
+    }
+
+    /// The first host starts with the lock, in epoch 1.
+    private static Host initialHost(Local at) {
+        return at.index() == 0 ? new Host(true, 1) : new Host(false, 0);
+    }
 
     /// The bounds of the search.
     ///
@@ -44,20 +100,6 @@ public final class Lock implements Protocol<Lock.Bounds> {
         }
     }
 
-    /// A host on the ring.
-    ///
-    /// @param epoch the epoch in which it last held the lock; 0 when it never did
-    public record Host(boolean held, @In("epochsFromZero") long epoch) {}
-
-    /// The messages of the protocol.
-    public sealed interface LockMessage extends Message {}
-
-    /// Transfers the lock to the receiver for the given epoch.
-    public record Transfer(long epoch) implements LockMessage {}
-
-    /// Announces that the sender holds the lock in the given epoch.
-    public record Locked(long epoch) implements LockMessage {}
-
     /// A ghost variable that lists the lock holder of each epoch.
     public record History(@AtMost("lastEpoch") List<HostId> holders) implements Ghost<History> {
 
@@ -83,44 +125,6 @@ public final class Lock implements Protocol<Lock.Bounds> {
             return 1 <= epoch
                     && epoch <= holders.size()
                     && holders.get((int) epoch - 1).equals(host);
-        }
-    }
-
-    @Override
-    public Setup setup(Bounds bounds) {
-        var setup =
-                new Setup()
-                        .hosts(
-                                Host.class,
-                                bounds.hosts(),
-                                at ->
-                                        Outcome.to(
-                                                at.index() == 0
-                                                        ? new Host(true, 1)
-                                                        : new Host(false, 0)))
-                        .ghost(new History(List.of(HostId.of(Host.class, 0))))
-                        .over(Network.UNORDERED_DUPLICATING);
-        return bounds.fair ? setup.weaklyFair(Grant.class).fairDelivery() : setup;
-    }
-
-    /// The holder hands the lock to its neighbour on the ring.
-    public record Grant(Bounds bounds) implements HostAction<Host> {
-        @Override
-        public Outcome<Host> step(Host self, Local at) {
-            if (!self.held) return skip("does not hold the lock");
-            if (self.epoch >= bounds.lastEpoch()) return skip("has reached the epoch limit");
-            return to(new Host(false, self.epoch)).send(at.next(), new Transfer(self.epoch + 1));
-        }
-    }
-
-    /// The neighbour takes the lock, unless the transfer is stale.
-    public record Accept() implements Receive<Host, Transfer> {
-        @Override
-        public Outcome<Host> step(Host self, Packet<Transfer> in, Local at) {
-            long epoch = in.message().epoch();
-            if (self.held) return skip("holds the lock");
-            if (epoch <= self.epoch) return skip("the transfer is stale");
-            return to(new Host(true, epoch)).send(in.source(), new Locked(epoch));
         }
     }
 

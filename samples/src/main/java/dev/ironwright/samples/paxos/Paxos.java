@@ -5,12 +5,10 @@ import static dev.ironwright.protocols.Values.*;
 import dev.ironwright.protocols.*;
 
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /// Single-decree Paxos: consensus on one value despite stopped hosts and lost messages.
 ///
@@ -19,25 +17,16 @@ import java.util.stream.StreamSupport;
 /// the proposer proposes the value of the latest reported vote, or its own value if there is
 /// none. A value is chosen when a majority votes for it in one ballot, and a learner learns it
 /// by receiving those votes.
-public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
-
-    /// The bounds of the search.
-    ///
-    /// @param lastBallot ballots have numbers from 1, which the proposers own in turn
-    public record Bounds(
-            @Default("2") @Range(min = 1, max = 4) int proposers,
-            @Default("3") @Range(min = 1, max = 9) int acceptors,
-            @Default("1") @Range(min = 1, max = 9) int learners,
-            @Default("3") @Exploring("30") @Range(min = 1, max = 99) int lastBallot) {
-
-        boolean toleratesOneFailure() {
-            return acceptors >= 3;
-        }
-
-        boolean allowsProposerRetry() {
-            return lastBallot > proposers;
-        }
-    }
+///
+/// At most one value is chosen, because any two majorities share an acceptor. Suppose that a
+/// majority votes for v in ballot b. The proposer of any higher ballot has a promise from one of
+/// those acceptors. That acceptor voted before it promised, because it never votes below its
+/// promise, so it reports a vote from ballot b or later. By induction on the ballots, all such
+/// votes are for v, so the latest reported vote is for v, and the proposer proposes v again.
+/// A vote from before b may be for another value, which is why the latest vote must win.
+///
+/// This file has the state, the messages and the actions. [PaxosClaims] has the claims.
+public final class Paxos implements Protocol<Paxos.Bounds>, PaxosClaims, PaxosPictures {
 
     /// The values that can be proposed.
     public enum Value {
@@ -192,6 +181,50 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         return at.hosts(Acceptor.class).size() / 2 + 1;
     }
 
+    @Override
+    public Setup setup(Bounds bounds) {
+        return new Setup()
+                .hosts(
+                        Proposer.class,
+                        bounds.proposers(),
+                        at -> Outcome.to(initialProposer(at.index())))
+                .hosts(
+                        Acceptor.class,
+                        bounds.acceptors(),
+                        _ -> Outcome.to(new Acceptor(0, Optional.empty())))
+                .hosts(
+                        Learner.class,
+                        bounds.learners(),
+                        _ -> Outcome.to(new Learner(0, Set.of(), Optional.empty())))
+                .ghost(new Votes(bounds.acceptors() / 2 + 1, Set.of()))
+                .over(Network.UNORDERED_DUPLICATING)
+                .symmetric(Acceptor.class)
+                .symmetric(Learner.class);
+    }
+
+    private static Proposer initialProposer(int index) {
+        var ownValue = Value.values()[index % Value.values().length];
+        return new Proposer(ownValue, 0, Set.of(), Optional.empty(), false);
+    }
+
+    /// The bounds of the search.
+    ///
+    /// @param lastBallot ballots have numbers from 1, which the proposers own in turn
+    public record Bounds(
+            @Default("2") @Range(min = 1, max = 4) int proposers,
+            @Default("3") @Range(min = 1, max = 9) int acceptors,
+            @Default("1") @Range(min = 1, max = 9) int learners,
+            @Default("3") @Exploring("30") @Range(min = 1, max = 99) int lastBallot) {
+
+        boolean toleratesOneFailure() {
+            return acceptors >= 3;
+        }
+
+        boolean allowsProposerRetry() {
+            return lastBallot > proposers;
+        }
+    }
+
     /// A vote and who cast it.
     public record Cast(HostId acceptor, Vote vote) {}
 
@@ -230,159 +263,6 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
                     .map(Cast::vote)
                     .filter(vote -> vote.ballot() < ballotLimit)
                     .max(Comparator.comparingInt(Vote::ballot));
-        }
-    }
-
-    @Override
-    public Setup setup(Bounds bounds) {
-        return new Setup()
-                .hosts(
-                        Proposer.class,
-                        bounds.proposers(),
-                        at -> Outcome.to(initialProposer(at.index())))
-                .hosts(
-                        Acceptor.class,
-                        bounds.acceptors(),
-                        _ -> Outcome.to(new Acceptor(0, Optional.empty())))
-                .hosts(
-                        Learner.class,
-                        bounds.learners(),
-                        _ -> Outcome.to(new Learner(0, Set.of(), Optional.empty())))
-                .ghost(new Votes(bounds.acceptors() / 2 + 1, Set.of()))
-                .over(Network.UNORDERED_DUPLICATING)
-                .symmetric(Acceptor.class)
-                .symmetric(Learner.class);
-    }
-
-    private static Proposer initialProposer(int index) {
-        var ownValue = Value.values()[index % Value.values().length];
-        return new Proposer(ownValue, 0, Set.of(), Optional.empty(), false);
-    }
-
-    /// At most one value is chosen, across all ballots.
-    public record Agreement(Votes votes) implements Invariant {
-        @Override
-        public boolean holds() {
-            return votes.chosen().size() <= 1;
-        }
-    }
-
-    /// Every proposed value is the input of some proposer.
-    public record Validity(Packet<Accept> proposal) implements Witnessed<At<Proposer>> {
-        @Override
-        public Optional<At<Proposer>> witness(Iterable<At<Proposer>> proposers) {
-            return StreamSupport.stream(proposers.spliterator(), false)
-                    .filter(proposer -> proposer.state().wants() == proposal.message().value())
-                    .findFirst();
-        }
-    }
-
-    /// Only chosen values are learned.
-    public record LearnedIsChosen(At<Learner> learner, Votes votes) implements Invariant {
-        @Override
-        public boolean holds() {
-            return learner.state().learned().stream().allMatch(votes.chosen()::contains);
-        }
-    }
-
-    /// Paxos refines the consensus specification: a value is chosen and then learned.
-    public record RefinesConsensus(Votes votes, Hosts<Learner> learners, Bounds bounds)
-            implements Refinement<ConsensusSpec.Consensus> {
-        @Override
-        public Specified specification() {
-            return new ConsensusSpec()
-                    .within(new ConsensusSpec.Bounds(bounds.proposers(), bounds.learners()));
-        }
-
-        @Override
-        public ConsensusSpec.Consensus abstraction() {
-            return new ConsensusSpec.Consensus(
-                    votes.chosen(), learners.states().map(Learner::learned).toList());
-        }
-    }
-
-    /// A learner learns a value only after receiving votes from a majority.
-    public record LearnedFromMajority(At<Learner> learner, Votes votes) implements Invariant {
-        @Override
-        public boolean holds() {
-            return learner.state().learned().isEmpty()
-                    || learner.state().voters().size() >= votes.majority();
-        }
-    }
-
-    /// An acceptor never votes below its promise.
-    public record KeepsItsPromise(Change<Acceptor> acceptor) implements StepConjunction {
-        @Override
-        public List<Part> parts() {
-            var before = acceptor.before();
-            var after = acceptor.after();
-            boolean hasNewVote = !after.vote().equals(before.vote());
-            return List.of(
-                    part("promises grow", after.promised() >= before.promised()),
-                    implies(
-                            "votes are as new as the promise",
-                            hasNewVote,
-                            () -> respectsPromise(after)));
-        }
-
-        private boolean respectsPromise(Acceptor after) {
-            return after.vote().map(Vote::ballot).orElse(0) >= acceptor.before().promised();
-        }
-    }
-
-    /// A promise always reports its sender's latest vote in any lower ballot.
-    public record PromiseIsTruthful(Packet<Promise> promise, Votes votes) implements Invariant {
-        @Override
-        public boolean holds() {
-            return votes.newestVoteBefore(promise.source(), promise.message().ballot())
-                    .equals(promise.message().vote());
-        }
-    }
-
-    /// A learner learns a value.
-    public record ValueIsLearned(At<Learner> learner) implements Reachable {
-        @Override
-        public boolean holds() {
-            return learner.state().learned().isPresent();
-        }
-    }
-
-    /// A proposer adopts another proposer's value, if the bounds allow two to run.
-    public record AdoptsAVote(At<Proposer> proposer, Packet<Accept> proposal, Bounds bounds)
-            implements Reachable {
-        @Override
-        public boolean holds() {
-            return Math.min(bounds.proposers(), bounds.lastBallot()) == 1
-                    || proposal.source().equals(proposer.id())
-                            && proposal.message().value() != proposer.state().wants();
-        }
-    }
-
-    /// A value is learned while one acceptor takes no part.
-    @When("toleratesOneFailure")
-    public record OneIsSilent(At<Acceptor> silent, At<Learner> learner) implements Reachable {
-        @Override
-        public boolean holds() {
-            return silent.state().promised() == 0 && learner.state().learned().isPresent();
-        }
-    }
-
-    /// A proposer retries in its next ballot after its previous ballot received a vote.
-    @When("allowsProposerRetry")
-    public record TriesAgain(Packet<Accept> proposal, Votes votes, Bounds bounds)
-            implements Reachable {
-        @Override
-        public boolean holds() {
-            int last = proposal.message().ballot() - bounds.proposers();
-            return votes.cast().stream().anyMatch(castVote -> castVote.vote().ballot() == last);
-        }
-    }
-
-    /// The model may terminate once the proposers have used all their ballots.
-    public record BallotsUsed(At<Proposer> proposer, Bounds bounds) implements Final {
-        @Override
-        public boolean holds() {
-            return proposer.state().nextBallot(proposer.id(), bounds) > bounds.lastBallot();
         }
     }
 }
