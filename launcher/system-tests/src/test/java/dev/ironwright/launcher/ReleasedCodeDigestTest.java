@@ -86,7 +86,9 @@ class ReleasedCodeDigestTest {
         "two-phase-commit, a60a6e3c889f0f91",
         "viewstamped-replication, 90d1f80f36b0784c",
         "viewstamped-replication, 39436bc7ca7a2c45",
-        "viewstamped-replication:service, 29c8b31bfd2dc03b"
+        "viewstamped-replication, b44e57b68b95762b",
+        "viewstamped-replication:service, 29c8b31bfd2dc03b",
+        "viewstamped-replication:service, 2a5e3883a19db470"
     })
     void rewordedSampleIsDeclaredCompatibleWithItsEarlierCode(String sample, String earlierDigest) {
         var code = GeneratedSamples.code(sample);

@@ -5,9 +5,6 @@ import dev.ironwright.samples.viewstampedreplication.ReplicationMessage.*;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /// View changes (section 4.2 of "Viewstamped Replication Revisited"): the next primary takes
 /// over with the most recent log.
@@ -51,8 +48,8 @@ public interface ViewChanges {
         }
     }
 
-    /// The new primary starts its view with the most recent of f+1 logs, and replies to the
-    /// clients of newly executed operations.
+    /// The new primary starts its view once it has the logs of f+1 replicas. Any such quorum may
+    /// be the first to arrive, so the action has an outcome for each.
     record BeginView(Bounds bounds) implements ReadInbox<Replica, DoViewChange> {
         @Override
         public Outcome<Replica> step(Replica self, Inbox<DoViewChange> in, Local at) {
@@ -60,56 +57,26 @@ public interface ViewChanges {
             if (!bounds.primary(self.view()).equals(at.self())) {
                 return skip("is not the new primary");
             }
-            var doViewChanges =
-                    in.stream().filter(it -> it.message().view() == self.view()).toList();
-            var nextStates =
-                    doViewChanges.stream()
-                            .flatMap(it -> statesWith(self, it, doViewChanges))
-                            .distinct()
-                            .toList();
-            if (nextStates.isEmpty()) return skip("too few DoViewChange messages");
-            // This only orders the next states. It neither adds nor removes one.
-            var order = QuorumOrder.states(self, Set.copyOf(doViewChanges), bounds.f() + 1);
+            var received = in.stream().filter(it -> it.message().view() == self.view()).toList();
+            var quorums = Quorums.among(received, bounds.f() + 1);
+            if (quorums.isEmpty()) return skip("too few DoViewChange messages");
             return oneOf(
-                    Stream.concat(order.stream().filter(nextStates::contains), nextStates.stream())
+                    quorums.stream()
+                            .map(quorum -> takeOver(self, quorum))
                             .distinct()
                             .map(next -> announceView(self, next, at))
                             .toList());
         }
 
-        /// Two members of a quorum determine its result, because they can supply the most
-        /// recent log and the highest commit number. Returns the results for the pairs that
-        /// include `one`.
-        private Stream<Replica> statesWith(
-                Replica self, Packet<DoViewChange> one, List<Packet<DoViewChange>> all) {
-            return all.stream()
-                    .filter(other -> !other.source().equals(one.source()))
-                    .flatMap(
-                            other -> stateFrom(self, one.message(), other.message(), all).stream());
+        /// Adopts the quorum's most recent log and its highest commit number. That log has every
+        /// committed operation: f+1 replicas have prepared each, and one of them is in the quorum.
+        private static Replica takeOver(Replica self, List<DoViewChange> quorum) {
+            var latest = quorum.stream().max(byRecency()).orElseThrow();
+            int commit = quorum.stream().mapToInt(DoViewChange::commit).max().orElseThrow();
+            return self.enterView(self.view(), latest.log(), commit);
         }
 
-        /// Returns the new state, if f+1 replicas have no more recent log and no higher
-        /// commit number than these two.
-        private Optional<Replica> stateFrom(
-                Replica self,
-                DoViewChange one,
-                DoViewChange other,
-                List<Packet<DoViewChange>> all) {
-            var recency =
-                    Comparator.comparingInt(DoViewChange::lastNormal)
-                            .thenComparingInt(it -> it.log().size());
-            var latest = recency.compare(one, other) >= 0 ? one : other;
-            int commit = Math.max(one.commit(), other.commit());
-            var quorum =
-                    all.stream()
-                            .filter(it -> recency.compare(it.message(), latest) <= 0)
-                            .filter(it -> it.message().commit() <= commit)
-                            .map(Packet::source)
-                            .distinct();
-            if (quorum.count() <= bounds.f()) return Optional.empty();
-            return Optional.of(self.enterView(self.view(), latest.log(), commit));
-        }
-
+        /// Sends the log to the backups, and replies to the clients of newly executed operations.
         private static Outcome.Move<Replica> announceView(Replica self, Replica next, Local at) {
             var start = new StartView(next.view(), next.log(), next.commit());
             var move = Outcome.to(next).broadcast(at.peers(), start);
@@ -119,6 +86,12 @@ public interface ViewChanges {
             }
             return move;
         }
+    }
+
+    /// A log from a later view is more recent. Within a view, a longer log is more recent.
+    static Comparator<DoViewChange> byRecency() {
+        return Comparator.comparingInt(DoViewChange::lastNormal)
+                .thenComparingInt(it -> it.log().size());
     }
 
     /// A replica installs the log of a new view and acknowledges its operations.

@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Compares `BeginView`, which enumerates pairs of messages, with an enumeration of all
-/// quorums.
+/// Compares `BeginView`, for which [Quorums] reduces each quorum to a pair of messages, with an
+/// enumeration of whole quorums.
 class BeginViewTest {
     private static final int VIEW = 2;
     private static final HostId PRIMARY = HostId.of(Replica.class, VIEW);
