@@ -40,7 +40,8 @@ public record QuorumOf2bs(Message2b vote, Set<HostId> voters) {
     }
 
     /// The oldest quorum for a slot.
-    public static Optional<QuorumOf2bs> earliestQuorum(Packets<Message2b> sent, int quorumSize, long opn) {
+    public static Optional<QuorumOf2bs> earliestQuorum(
+            Packets<Message2b> sent, int quorumSize, long opn) {
         return findQuorums(sent, quorumSize)
                 .filter(quorum -> quorum.vote().opn() == opn)
                 .min(BY_BALLOT);
