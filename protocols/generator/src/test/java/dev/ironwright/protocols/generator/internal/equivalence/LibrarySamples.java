@@ -85,7 +85,7 @@ final class LibrarySamples {
     private static final List<Integer> NUMBERS = List.of(2, 0, 1);
     private static final Map<Integer, Integer> PAIRS = ImmutableBiMap.of(2, 1, 1, 0);
 
-    /// The mutable values are created anew for each call.
+    /// Each call returns new instances of the mutable values.
     private static final List<Supplier<Object>> VALUES =
             Stream.concat(mutableValues(), immutableValues().<Supplier<Object>>map(it -> () -> it))
                     .toList();
