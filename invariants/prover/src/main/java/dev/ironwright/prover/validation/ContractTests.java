@@ -230,12 +230,14 @@ public final class ContractTests {
         }
     }
 
-    /// Returns the innermost line of the model's package that an exception passed through.
+    /// Returns the innermost line of the model that an exception passed through. A contract is in
+    /// the package of the code that it describes, or in a subpackage.
     private static String originOf(Throwable error, Contract instance) {
+        var contractPackage = instance.getClass().getPackageName() + ".";
         return Stream.of(error.getStackTrace())
                 .filter(it ->
-                        Reflection.getPackageName(it.getClassName())
-                                .equals(instance.getClass().getPackageName()))
+                        contractPackage.startsWith(
+                                Reflection.getPackageName(it.getClassName()) + "."))
                 .map(it -> ", at " + it.getFileName() + ":" + it.getLineNumber())
                 .findFirst()
                 .orElse("");
