@@ -28,6 +28,20 @@ import java.util.function.Supplier;
 /// Successors are first computed as fingerprints only, and looked up in the visited set in
 /// batches, so that cache misses overlap. Only new successors are built. A duplicate causes no
 /// allocation.
+///
+/// A worker keeps these rules, and asserts them where that is cheap:
+///
+/// 1. **A state's key is its fingerprint,** unless a subclass defines another. A successor's key
+///    is computed from its parent's, so one wrong key would spread to all descendants.
+/// 2. **A batch lives within one call.** A candidate refers to its parent by an index into
+///    `parentStates`, and may refer to temporary values. The batch is therefore flushed before
+///    a parent is overwritten, and is empty when the encoding of states changes.
+/// 3. **Whoever adds a fingerprint checks its state.** The visited set reports a fingerprint as
+///    new only once, so no other worker would store or check that state.
+/// 4. **Incremental checks need a checked parent.** They evaluate only the tuples that a step
+///    changed. Once that is in doubt, [#assumeUncheckedParents] disables them for good.
+/// 5. **One thread expands at a time.** Other threads only read the counters, unless the worker
+///    is paused.
 public class SearchWorker {
 
     private static final int CANDIDATE_BATCH_SIZE = 512;
@@ -62,7 +76,9 @@ public class SearchWorker {
     /// True if this monitor has already checked every state that is expanded.
     private boolean areParentsChecked = true;
 
-    private boolean mayHavePacketBitsets;
+        private boolean mayHavePacketBitsets;
+    private boolean mayHaveDirectValues;
+
 
     private final CoverageCounters coverageCounters;
     private final AtomicLong generatedStateCount = new AtomicLong();
@@ -117,6 +133,7 @@ public class SearchWorker {
     /// Stores states in the form of [PacketBits] from now on, while
     /// that is possible. All workers must be paused, and must all be switched.
     public final void allowPacketBitsets() {
+        assert isBatchEmpty() : "the candidates would lose their parents";
         int stateVectorLength = Math.max(transitionTables.width(), packetBitsets.width());
         Arrays.setAll(parentStates, _ -> new int[stateVectorLength]);
         successor = new Arrival(stateVectorLength);
@@ -134,7 +151,11 @@ public class SearchWorker {
 
     /// Sets the slots whose values are not interned. The worker must be paused.
     public void setUninternedSlots(int[] uninternedSlots, SlotInterningPolicy interningPolicy) {
+        assert isBatchEmpty() : "the candidates would be built from another finder's values";
+        // The monitor that takes over has not seen the queued states, so its caches lack them.
         assumeUncheckedParents();
+        mayHaveDirectValues = true;
+
         if (uninternedSlots.length == 0) {
             successorFinder = cachedSuccessorFinder;
             claimMonitor = internedStateMonitor;
@@ -221,6 +242,7 @@ public class SearchWorker {
         for (int i = 0; i < chunk.size(); i++) {
             expand(chunk, i, slotCount);
             assert i % CachedInputVerifier.STATES_PER_CHECK != 0 || cachedInputsMatchState();
+                        // The next parent needs a free buffer, and a flush releases all of them.
             if (parentCount == parentStates.length || candidates.size() >= CANDIDATE_BATCH_SIZE) {
                 flushCandidates();
             }
@@ -255,11 +277,28 @@ public class SearchWorker {
                 transitionTables, parentStates[parentCount - 1], enabledTransitions);
     }
 
+        private boolean isBatchEmpty() {
+        return parentCount == 0 && candidates.size() == 0;
+    }
+
+    /// Recomputes a sample of the keys that were derived incrementally. [Tables#fingerprint]
+    /// reads only interned ids, so it cannot confirm a state with bits or direct values.
+    private boolean isFingerprintOfParent(int parentIndex, long key) {
+        var state = parentStates[parentIndex];
+        return key % CachedInputVerifier.STATES_PER_CHECK != 0
+                || mayHaveDirectValues
+                || packetBitsets.isBits(state)
+                || transitionTables.fingerprint(state) == key;
+    }
+
     private void generateSuccessors(int parentIndex, long fingerprint, long sleepSet) {
         var state = parentStates[parentIndex];
         beforeExpansion(state);
         long parentKey = currentStateKey(parentIndex, fingerprint);
+                // A step claim concerns every transition, so it cannot wait for the new successors: those
+        // omit the steps that sleep, stutter or lead to a visited state.
         if (hasStepClaims) {
+
             currentStepClaimChecker().checkStepsFrom(state, parentStateNumbers[parentIndex]);
         }
         int firstTransitionIndex = 0;
@@ -269,7 +308,9 @@ public class SearchWorker {
                     parentIndex, transitionGroup, firstTransitionIndex, parentKey, sleepSet);
             firstTransitionIndex += transitionGroup.size();
         }
+                // A fault need not happen, so it cannot save a state from being a deadlock.
         if (checksDeadlock
+
                 && !enabledTransitions.hasNonFaultTransition()
                 && !claimMonitor.isFinal(state)) {
             if (transitionTables.hasEnvironment()
@@ -296,6 +337,7 @@ public class SearchWorker {
 
     /// Returns the state's current key, which may differ from its checkpointed key.
     protected long currentStateKey(int parentIndex, long savedKey) {
+        assert isFingerprintOfParent(parentIndex, savedKey);
         return savedKey;
     }
 
@@ -358,7 +400,9 @@ public class SearchWorker {
         var fingerprintBatch = candidates.fingerprints();
         try {
             visitedStates.addAll(fingerprintBatch);
-        } finally {
+                } finally {
+            // The set may fail partway, for lack of memory. The fingerprints that it has taken
+            // will never be new again, so their states must be stored and checked now.
             for (int i = 0; i < fingerprintBatch.size(); i++) {
                 if (fingerprintBatch.isNewAt(i)) {
                     tryAcceptCandidate(i);
@@ -475,6 +519,8 @@ public class SearchWorker {
 
     /// Restores the counters from a checkpoint.
     public void restoreCounters(SearchCounts savedCounts) {
+        assert expandedStateCount() == 0 : "this worker's own counts would be overwritten";
+
         generatedStateCount.set(savedCounts.generatedStates());
         distinctStateCount.set(savedCounts.distinctStates());
         expandedStateCount.set(savedCounts.expandedStates());

@@ -49,8 +49,21 @@ import java.util.stream.Stream;
 /// variables (0 if absent), one for the environment if there are faults or clocks, and one per
 /// channel in order of first use. An empty or unused channel has id 0.
 ///
-/// Cache hits take no lock. On a miss, the model is called first, and then the result is
-/// numbered and stored while synchronized on this object.
+/// The tables keep these rules:
+///
+/// 1. **An id is permanent.** It is never reused or given another value, and only rows are ever
+///    evicted. A stored state therefore keeps its meaning, and a cache hit needs no lock.
+/// 2. **The layout only grows.** A new channel takes the next slot, in which all earlier states
+///    have the id 0. That id adds nothing to a fingerprint, so their vectors and fingerprints
+///    stay valid.
+/// 3. **A fingerprint is a sum** of one word for each slot, which depends on the value and not
+///    on its id. A transition thus changes it by an amount that needs no successor vector.
+/// 4. **Ids are assigned in one order,** while synchronized on this object. On a miss, the model
+///    is called before that lock is taken. Replaying the [Journal] of that order on new tables
+///    reproduces every id.
+/// 5. **A row depends only on its inputs.** That needs pure actions, so [#verify] repeats their
+///    evaluations.
+
 public final class Tables implements SlotValues {
 
     private final Instance instance;
@@ -186,7 +199,10 @@ public final class Tables implements SlotValues {
     ///
     /// @throws dev.ironwright.explorer.CheckpointException if the model's results have changed
     public void replayJournal(ImmutableLongArray savedJournal) {
-        synchronized (this) {
+                synchronized (this) {
+            // The journal has no values, only the computations that numbered them. A row that
+            // exists already would have taken ids that the saved states use for other values.
+            assert rowTables.rowCount() == 0 : "a journal can be replayed only on unused tables";
             new JournalReplay(this, rowTables, ghostTable, transitionApplier).replay(savedJournal);
         }
     }
@@ -279,7 +295,18 @@ public final class Tables implements SlotValues {
     }
 
     public Channel channel(int senderIndex, int receiverIndex) {
-        return channels.between(senderIndex, receiverIndex);
+                var channel = channels.between(senderIndex, receiverIndex);
+        assert fitsEarlierStates(channel);
+        return channel;
+    }
+
+    /// States that were stored before a channel existed are not rewritten, so they must already
+    /// have a slot for it, and the right fingerprint.
+    private boolean fitsEarlierStates(Channel channel) {
+        return channel.slot() < width()
+                && channelAt(channel.slot()) == channel
+                && channel.word(0) == 0;
+
     }
 
     public Interner states(int hostIndex) {
@@ -521,11 +548,23 @@ public final class Tables implements SlotValues {
                             ? new InitialStates(this, shouldContinue).enumerateAll()
                             : startStates.stream().map(stateCodec::encode).toList();
             long initialStatesHash = initialStates.size();
-            for (var state : initialStates) {
+                        for (var state : initialStates) {
+                // Successors are copies with a few writes, so they inherit this form.
+                assert isWellFormed(state);
+
                 initialStatesHash = StableHash.sequence(initialStatesHash, fingerprint(state));
             }
             journal.record(EntryKind.INITIAL, 0, 0, 0, initialStatesHash);
-            return initialStates;
+                        return initialStates;
         }
     }
+
+    /// Returns true if a vector has the full width, assigned ids for its hosts, and 0 in the slots
+    /// that future channels will take.
+    private boolean isWellFormed(int[] state) {
+        return state.length == width()
+                && IntStream.range(0, hostCount).allMatch(host -> state[host] < states(host).size())
+                && IntStream.range(slots(), width()).allMatch(slot -> state[slot] == 0);
+    }
+
 }

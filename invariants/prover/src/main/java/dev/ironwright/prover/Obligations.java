@@ -46,6 +46,22 @@ import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 
 /// Generates proof obligations, has them solved, and caches the results by their premises.
+///
+/// The caller decides which claims may be assumed; see [ProofSearch]. This class keeps these rules:
+///
+/// 1. **Only "unsatisfiable" discharges an obligation.** Every other answer leaves it open, so
+///    a cached failure or an omitted premise can lose a proof, but cannot produce one.
+/// 2. **A discharge records all that it assumed.** A lemma or a guess may be dropped later, and
+///    the discharge must then stop counting.
+/// 3. **Nothing assumes its own conclusion.** The initial states get no invariant as a premise,
+///    and a claim is not among the lemmas that imply it. A step may assume its claim, but only
+///    in the state before it.
+/// 4. **All cached formulas are about one [#state].** Its hosts have the guessed roles, so a
+///    change of those replaces the state and empties the caches.
+/// 5. **The last attempt has every premise.** The lookup of an earlier discharge, and the query of
+///    a [Failure], use only that attempt.
+///
+/// Only [#dischargedCount] may be called from another thread.
 final class Obligations {
 
     /// The state invariants that an obligation may assume, and the effort to spend with them.
@@ -101,7 +117,8 @@ final class Obligations {
             TranslatedModel translated,
             ObligationSolver solver,
             Consumer<String> progressListener) {
-        this.translated = translated;
+                this.translated = translated;
+
 
         model = translated.model();
         this.solver = solver;
@@ -149,7 +166,8 @@ final class Obligations {
 
     /// Sets the generated invariants, which every obligation about a step assumes.
     void assumeGuesses(List<GuessedInvariant> newGuesses) {
-
+        // A formula about the old state would read the wrong roles. The discharges can stay,
+        // because each has the guessed roles among its premises.
         if (!GuessedInvariant.rolesByPath(newGuesses)
                 .equals(GuessedInvariant.rolesByPath(guesses))) {
             state = system.arbitraryState("", GuessedInvariant.rolesByPath(newGuesses));
@@ -185,7 +203,11 @@ final class Obligations {
                     var obligation = new OpenObligation(name, step);
                     var stepAttempts = attempts.apply(step.orElse(""));
                     var after = lemmasAfter.apply(step.orElse(""));
-                    assert after.isEmpty() || !property.isStateInvariant();
+                                        assert after.isEmpty() || !property.isStateInvariant()
+                            : "invariants that assume each other after a step prove anything";
+                    assert stepAttempts.stream().allMatch(it -> it.premises.containsAll(after))
+                            : "the discharge would not record a lemma that it assumes";
+
                     var goal =
                             Suppliers.memoize(() ->
                                     Failures.attempt(() -> violationOf(property, step, List.of()))
@@ -260,7 +282,9 @@ final class Obligations {
 
     /// Shows that a state invariant follows from other invariants in the same state.
     boolean proveImplied(SymbolicClaim claim, List<SymbolicClaim> premises) {
-        assert claim.isStateInvariant() && !premises.contains(claim);
+                assert claim.isStateInvariant() && !premises.contains(claim)
+                : "a claim would be implied by itself";
+
         var key = new Discharges.Key(claim, claim.name() + " follows");
         return discharge(
                         key,
@@ -273,6 +297,8 @@ final class Obligations {
     /// Shows that a state invariant follows from its declared lemmas. Returns the obligation if it stays open.
     Optional<Failure> implicationFailure(
             SymbolicClaim claim, List<SymbolicClaim> lemmas, boolean isByInduction) {
+        assert !lemmas.contains(claim) : "a claim would be implied by itself";
+
         var obligation =
                 new OpenObligation(
                         Optional.of(claim.name()), Optional.of(OpenObligation.IMPLICATION));
@@ -338,9 +364,12 @@ final class Obligations {
             Supplier<Term> violation) {
         var key = new Discharges.Key(subject, obligation.description());
         var goal = Suppliers.memoize(() -> Failures.attempt(violation).result());
+                // The initial states are the base case of the induction, so no invariant is known there.
         Function<Attempt, Set<Property>> premisesOf =
                 it -> obligation.actionName().isEmpty() ? Set.of() : withGuesses(it.premises);
         var allPremises = premisesOf.apply(attempts.getLast());
+                assert attempts.stream().map(premisesOf).allMatch(allPremises::containsAll)
+                : "a counterexample could violate a premise that only an earlier attempt has";
         var answer = discharges.contains(key, allPremises) ? Answer.UNSAT : Answer.UNKNOWN;
         for (int i = 0; i < attempts.size() && answer != Answer.UNSAT; i++) {
             answer =
@@ -373,7 +402,10 @@ final class Obligations {
             Set<Property> premises,
             Effort requestedEffort,
             Supplier<Term> violation) {
+                assert premises.isEmpty() || premises.containsAll(guesses)
+                : "the discharge would outlive the guessed roles of its state";
         var effort = requestedEffort;
+
         if (key.subject() instanceof GuessedInvariant && translated.isDraft()) {
             effort = Effort.QUICK;
         }
@@ -397,13 +429,16 @@ final class Obligations {
                 withContracts(contracts)
                         .refute(key.name(), formulasOf(relevantPremises), goal, effort);
         if (result.isProved()) {
-            // The state itself depends on the guessed roles.
+                        // The state itself depends on the guessed roles, so they count as used even if the
+            // query omits them. Dropping any other unrelated guess leaves the discharge valid.
+
             var used = new LinkedHashSet<>(premises);
             used.removeIf(it ->
                     !relevantPremises.contains(it) && ((GuessedInvariant) it).role().isEmpty());
+                        assert used.containsAll(relevantPremises) : "a premise of the query is not recorded";
             discharges.put(
-                    key, new Discharges.Discharge(used, contracts.used(), result.queryFiles()));
 
+                    key, new Discharges.Discharge(used, contracts.used(), result.queryFiles()));
         } else {
             failedAttempts.put(attempt, result.answer());
         }
@@ -466,7 +501,9 @@ final class Obligations {
         model.assumptions().stream()
                 .filter(it -> !it.isTrue())
                 .forEach(it -> formulas.add(new Premise("on the bounds", it)));
-        for (var premise : premises) {
+                for (var premise : premises) {
+            assert premise.isStateInvariant() : "a step invariant says nothing about one state";
+
 
             formulas.add(new Premise(premise.name(), translationOf(premise).formula));
         }

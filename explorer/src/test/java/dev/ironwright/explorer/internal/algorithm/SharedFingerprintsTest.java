@@ -67,6 +67,12 @@ class SharedFingerprintsTest {
                 Monitor monitor, VisitedSet visited, SearchFindings findings, boolean deadlock) {
             return new SearchWorker(tables, monitor, visited, findings, deadlock) {
                 @Override
+                protected long currentStateKey(int parent, long maskedFingerprint) {
+                    return maskedFingerprint;
+                }
+
+                @Override
+
                 protected long successorKeyOf(int parent, Moves rows, int move, long fingerprint) {
                     return super.successorKeyOf(parent, rows, move, fingerprint) & mask;
                 }
