@@ -1,8 +1,12 @@
 /// The explicit-state model checker's options ([Plan]) and results ([Report], [Verdict],
-/// [Trace]).
+/// [Trace]). They are immutable values in terms of the model; only the subpackages use ids. A
+/// search that stops early never yields `Verdict.Holds`, and all [Optimizations] give the same
+/// verdict.
 ///
-/// The implementation is in subpackages: `tables` caches transitions, `store` holds visited
-/// states, `search` expands them, and `internal.algorithm` contains the search algorithms.
+/// To follow a search, read `tables`, which encodes states and caches transitions, then
+/// `search`, which expands them, `store`, which holds the visited ones, and
+/// `internal.algorithm`, which decides the order. The explorer knows no claims: it calls a
+/// `Monitor`, which the module `invariants` implements.
 @NullMarked
 package dev.ironwright.explorer;
 

@@ -1,4 +1,7 @@
 /// Interactive monitoring and control of generated servers that run as local processes.
+///
+/// `LocalClusterMonitor` polls the servers and executes typed commands. It can start a
+/// `LoadGenerator`, and shows its lines through a `StatusDisplay`.
 @NullMarked
 package dev.ironwright.launcher.run;
 

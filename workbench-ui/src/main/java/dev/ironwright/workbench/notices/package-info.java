@@ -1,4 +1,7 @@
 /// Dismissible error and status notifications.
+///
+/// `NoticesViewModel` also receives every exception that nothing else handles. Information
+/// expires, but an error stays until the user dismisses it.
 @NullMarked
 package dev.ironwright.workbench.notices;
 

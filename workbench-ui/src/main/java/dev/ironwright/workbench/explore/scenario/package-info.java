@@ -1,4 +1,8 @@
 /// Converts between exploration trees and scenario files, and asks a scenario's quiz questions.
+///
+/// `ScenarioTreeWriter` writes the current path as an ordinary scenario, and the other
+/// branches as comments, so every command can open the file. `ScenarioTreeReader` rebuilds the
+/// tree by replaying them.
 @NullMarked
 package dev.ironwright.workbench.explore.scenario;
 

@@ -1,4 +1,8 @@
 /// Draws the sequence diagram of a trace.
+///
+/// The module `diagrams` computes the layout, as it does for exported images.
+/// `SequenceDiagramView` draws only its `Viewport`, through a `CanvasPen`, so the canvas does
+/// not grow with the trace.
 @NullMarked
 package dev.ironwright.workbench.trace.sequence;
 
