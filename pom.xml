@@ -85,7 +85,7 @@
     <pdfbox.version>3.0.8</pdfbox.version>
     <pdfbox.graphics2d.version>3.0.5</pdfbox.graphics2d.version>
     <sat4j.version>2.3.6</sat4j.version>
-    <!-- The solver strategy is tuned for this version; see decision 0065. -->
+    <!-- The solver strategy is tuned for this version; see docs/internals/prover.md. -->
     <z3.version>4.14.1</z3.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
@@ -103,7 +103,7 @@
     <tests.forks>1C</tests.forks>
     <!-- Default tests are too short to benefit from the optimizing compiler. -->
     <quick.jvm>-XX:TieredStopAtLevel=1</quick.jvm>
-    <!-- So are the integration tests, except in the modules that set this to optimizing.jvm; see decision 0127. -->
+    <!-- So are the integration tests, except in the modules that set this to optimizing.jvm; see docs/internals/contributing.md. -->
     <integration.jvm>-XX:TieredStopAtLevel=1</integration.jvm>
     <!-- The optimizing compiler, with the budget of .mvn/java.options. -->
     <optimizing.jvm>

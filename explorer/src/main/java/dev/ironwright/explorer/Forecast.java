@@ -8,8 +8,8 @@ import java.util.Optional;
 ///
 /// Level sizes typically rise and then fall. The estimate fits a line to the logarithm of the
 /// recent growth rates, and follows it until a level has less than one state. The interval
-/// contained the true size in 90% of measurements on known protocols (see docs/decisions/0018),
-/// and widens with the length of the extrapolation.
+/// contained the true size in 90% of measurements on known protocols, to which it was fitted,
+/// and it widens with the length of the extrapolation.
 ///
 /// @param states the estimate; infinite if the extrapolation does not converge
 /// @param low the lower end of the interval

@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 ///
 /// The graphs grow as the search discovers host states and packets. Pruning is sound only if
 /// they were complete from the start, so the search is repeated until they stop growing. A step
-/// that leaves the known graph is treated as dependent on all others. See `docs/decisions/0017`
-/// for the soundness argument.
+/// that leaves the known graph is treated as dependent on all others. The package's
+/// documentation has the soundness argument.
 public final class PartialOrderReducer {
 
     private final Tables transitionTables;

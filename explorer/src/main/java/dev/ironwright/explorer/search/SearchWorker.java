@@ -76,9 +76,8 @@ public class SearchWorker {
     /// True if this monitor has already checked every state that is expanded.
     private boolean areParentsChecked = true;
 
-        private boolean mayHavePacketBitsets;
+    private boolean mayHavePacketBitsets;
     private boolean mayHaveDirectValues;
-
 
     private final CoverageCounters coverageCounters;
     private final AtomicLong generatedStateCount = new AtomicLong();
@@ -242,7 +241,7 @@ public class SearchWorker {
         for (int i = 0; i < chunk.size(); i++) {
             expand(chunk, i, slotCount);
             assert i % CachedInputVerifier.STATES_PER_CHECK != 0 || cachedInputsMatchState();
-                        // The next parent needs a free buffer, and a flush releases all of them.
+            // The next parent needs a free buffer, and a flush releases all of them.
             if (parentCount == parentStates.length || candidates.size() >= CANDIDATE_BATCH_SIZE) {
                 flushCandidates();
             }
@@ -277,7 +276,7 @@ public class SearchWorker {
                 transitionTables, parentStates[parentCount - 1], enabledTransitions);
     }
 
-        private boolean isBatchEmpty() {
+    private boolean isBatchEmpty() {
         return parentCount == 0 && candidates.size() == 0;
     }
 
@@ -295,7 +294,7 @@ public class SearchWorker {
         var state = parentStates[parentIndex];
         beforeExpansion(state);
         long parentKey = currentStateKey(parentIndex, fingerprint);
-                // A step claim concerns every transition, so it cannot wait for the new successors: those
+        // A step claim concerns every transition, so it cannot wait for the new successors: those
         // omit the steps that sleep, stutter or lead to a visited state.
         if (hasStepClaims) {
 
@@ -308,9 +307,8 @@ public class SearchWorker {
                     parentIndex, transitionGroup, firstTransitionIndex, parentKey, sleepSet);
             firstTransitionIndex += transitionGroup.size();
         }
-                // A fault need not happen, so it cannot save a state from being a deadlock.
+        // A fault need not happen, so it cannot save a state from being a deadlock.
         if (checksDeadlock
-
                 && !enabledTransitions.hasNonFaultTransition()
                 && !claimMonitor.isFinal(state)) {
             if (transitionTables.hasEnvironment()
@@ -400,7 +398,7 @@ public class SearchWorker {
         var fingerprintBatch = candidates.fingerprints();
         try {
             visitedStates.addAll(fingerprintBatch);
-                } finally {
+        } finally {
             // The set may fail partway, for lack of memory. The fingerprints that it has taken
             // will never be new again, so their states must be stored and checked now.
             for (int i = 0; i < fingerprintBatch.size(); i++) {

@@ -16,7 +16,7 @@ import java.util.Map;
 /// host: the inputs from above come from the node's context, the child is split by the inputs
 /// from below, and the move's effect is then applied to each part. A delivery that removes a
 /// packet from a higher level starts there, and descends to the receiver. Both descents are cached
-/// by node. See `docs/decisions/0048-symbolic-search-saturates-in-context.md`.
+/// by node.
 final class TransitionFiring {
     /// The result of a [MoveLabeller] for a move that is omitted.
     static final int NO_LABEL = -1;

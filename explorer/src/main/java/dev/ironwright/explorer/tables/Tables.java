@@ -199,7 +199,7 @@ public final class Tables implements SlotValues {
     ///
     /// @throws dev.ironwright.explorer.CheckpointException if the model's results have changed
     public void replayJournal(ImmutableLongArray savedJournal) {
-                synchronized (this) {
+        synchronized (this) {
             // The journal has no values, only the computations that numbered them. A row that
             // exists already would have taken ids that the saved states use for other values.
             assert rowTables.rowCount() == 0 : "a journal can be replayed only on unused tables";
@@ -295,7 +295,7 @@ public final class Tables implements SlotValues {
     }
 
     public Channel channel(int senderIndex, int receiverIndex) {
-                var channel = channels.between(senderIndex, receiverIndex);
+        var channel = channels.between(senderIndex, receiverIndex);
         assert fitsEarlierStates(channel);
         return channel;
     }
@@ -306,7 +306,6 @@ public final class Tables implements SlotValues {
         return channel.slot() < width()
                 && channelAt(channel.slot()) == channel
                 && channel.word(0) == 0;
-
     }
 
     public Interner states(int hostIndex) {
@@ -548,14 +547,14 @@ public final class Tables implements SlotValues {
                             ? new InitialStates(this, shouldContinue).enumerateAll()
                             : startStates.stream().map(stateCodec::encode).toList();
             long initialStatesHash = initialStates.size();
-                        for (var state : initialStates) {
+            for (var state : initialStates) {
                 // Successors are copies with a few writes, so they inherit this form.
                 assert isWellFormed(state);
 
                 initialStatesHash = StableHash.sequence(initialStatesHash, fingerprint(state));
             }
             journal.record(EntryKind.INITIAL, 0, 0, 0, initialStatesHash);
-                        return initialStates;
+            return initialStates;
         }
     }
 
@@ -566,5 +565,4 @@ public final class Tables implements SlotValues {
                 && IntStream.range(0, hostCount).allMatch(host -> state[host] < states(host).size())
                 && IntStream.range(slots(), width()).allMatch(slot -> state[slot] == 0);
     }
-
 }

@@ -117,8 +117,7 @@ final class Obligations {
             TranslatedModel translated,
             ObligationSolver solver,
             Consumer<String> progressListener) {
-                this.translated = translated;
-
+        this.translated = translated;
 
         model = translated.model();
         this.solver = solver;
@@ -203,7 +202,7 @@ final class Obligations {
                     var obligation = new OpenObligation(name, step);
                     var stepAttempts = attempts.apply(step.orElse(""));
                     var after = lemmasAfter.apply(step.orElse(""));
-                                        assert after.isEmpty() || !property.isStateInvariant()
+                    assert after.isEmpty() || !property.isStateInvariant()
                             : "invariants that assume each other after a step prove anything";
                     assert stepAttempts.stream().allMatch(it -> it.premises.containsAll(after))
                             : "the discharge would not record a lemma that it assumes";
@@ -282,7 +281,7 @@ final class Obligations {
 
     /// Shows that a state invariant follows from other invariants in the same state.
     boolean proveImplied(SymbolicClaim claim, List<SymbolicClaim> premises) {
-                assert claim.isStateInvariant() && !premises.contains(claim)
+        assert claim.isStateInvariant() && !premises.contains(claim)
                 : "a claim would be implied by itself";
 
         var key = new Discharges.Key(claim, claim.name() + " follows");
@@ -364,11 +363,11 @@ final class Obligations {
             Supplier<Term> violation) {
         var key = new Discharges.Key(subject, obligation.description());
         var goal = Suppliers.memoize(() -> Failures.attempt(violation).result());
-                // The initial states are the base case of the induction, so no invariant is known there.
+        // The initial states are the base case of the induction, so no invariant is known there.
         Function<Attempt, Set<Property>> premisesOf =
                 it -> obligation.actionName().isEmpty() ? Set.of() : withGuesses(it.premises);
         var allPremises = premisesOf.apply(attempts.getLast());
-                assert attempts.stream().map(premisesOf).allMatch(allPremises::containsAll)
+        assert attempts.stream().map(premisesOf).allMatch(allPremises::containsAll)
                 : "a counterexample could violate a premise that only an earlier attempt has";
         var answer = discharges.contains(key, allPremises) ? Answer.UNSAT : Answer.UNKNOWN;
         for (int i = 0; i < attempts.size() && answer != Answer.UNSAT; i++) {
@@ -402,7 +401,7 @@ final class Obligations {
             Set<Property> premises,
             Effort requestedEffort,
             Supplier<Term> violation) {
-                assert premises.isEmpty() || premises.containsAll(guesses)
+        assert premises.isEmpty() || premises.containsAll(guesses)
                 : "the discharge would outlive the guessed roles of its state";
         var effort = requestedEffort;
 
@@ -429,15 +428,14 @@ final class Obligations {
                 withContracts(contracts)
                         .refute(key.name(), formulasOf(relevantPremises), goal, effort);
         if (result.isProved()) {
-                        // The state itself depends on the guessed roles, so they count as used even if the
+            // The state itself depends on the guessed roles, so they count as used even if the
             // query omits them. Dropping any other unrelated guess leaves the discharge valid.
 
             var used = new LinkedHashSet<>(premises);
             used.removeIf(it ->
                     !relevantPremises.contains(it) && ((GuessedInvariant) it).role().isEmpty());
-                        assert used.containsAll(relevantPremises) : "a premise of the query is not recorded";
+            assert used.containsAll(relevantPremises) : "a premise of the query is not recorded";
             discharges.put(
-
                     key, new Discharges.Discharge(used, contracts.used(), result.queryFiles()));
         } else {
             failedAttempts.put(attempt, result.answer());
@@ -501,9 +499,8 @@ final class Obligations {
         model.assumptions().stream()
                 .filter(it -> !it.isTrue())
                 .forEach(it -> formulas.add(new Premise("on the bounds", it)));
-                for (var premise : premises) {
+        for (var premise : premises) {
             assert premise.isStateInvariant() : "a step invariant says nothing about one state";
-
 
             formulas.add(new Premise(premise.name(), translationOf(premise).formula));
         }

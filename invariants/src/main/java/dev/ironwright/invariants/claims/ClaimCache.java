@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.claims;
 
 /// The claim caches that tests and benchmarks can disable one by one. Disabling a cache must
-/// never change a result. `docs/decisions/0053-claim-caches-are-audited.md` describes them.
+/// never change a result. The subpackages state the key and the precondition of each.
 public enum ClaimCache {
     /// `ClaimGroupResultCache`: the results of a group of claims, by the ids of their inputs.
     GROUP_RESULTS,

@@ -171,7 +171,9 @@ class ReleasedCodeDigestTest {
     @CsvSource({"iron-kv, 16c5d8861f0ff6a9", "iron-rsl, 6eb8dc33861f1d56"})
     void refactoredServiceKeepsItsReleasedDigest(String service, String releasedDigest) {
         assertEquals(
-                releasedDigest, GeneratedSamples.code(service).codeDigest(), "See decision 0122.");
+                releasedDigest,
+                GeneratedSamples.code(service).codeDigest(),
+                "See docs/internals/stored-formats.md.");
     }
 
     @Test

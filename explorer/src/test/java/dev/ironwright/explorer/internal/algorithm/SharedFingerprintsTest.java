@@ -72,7 +72,6 @@ class SharedFingerprintsTest {
                 }
 
                 @Override
-
                 protected long successorKeyOf(int parent, Moves rows, int move, long fingerprint) {
                     return super.successorKeyOf(parent, rows, move, fingerprint) & mask;
                 }

@@ -9,8 +9,9 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Lets a built-in service keep its [ReleasedDigest] after the refactorings up to 0.4.0. See
-/// decision 0122.
+/// Lets a built-in service keep its [ReleasedDigest] after the refactorings up to 0.4.0. It
+/// substitutes the released bytecode of each refactored method before that is hashed. A file's
+/// entry applies only if all its methods match exactly, so an edit still changes the digest.
 ///
 /// @param table for each refactored source file, `FILE.current` has the digests of its new and
 ///   changed methods, and `FILE.earlier` has a line for each method that they replace

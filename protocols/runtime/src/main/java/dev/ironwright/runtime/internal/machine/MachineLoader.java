@@ -19,7 +19,8 @@ import java.util.Optional;
 /// Loads a copy of an export's generated classes, whose state machine is that of one service.
 ///
 /// Generated code finds its machine through `ServiceLoader`, which allows one for each class
-/// loader. This loader supplies the service file. See decision 0117.
+/// loader. This loader supplies the service file. A global variable would allow one machine in a
+/// process, and a thread-local one would have to follow each task that decodes a state.
 public final class MachineLoader extends ClassLoader {
 
     private final Class<?> adapterClass;
