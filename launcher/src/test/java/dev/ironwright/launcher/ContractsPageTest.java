@@ -16,25 +16,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
+
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Follows the tutorial in `docs/advanced-proofs.md`.
+/// Follows the tutorial on contracts in `docs/advanced-proofs.md`.
 @Tag("integration")
 class ContractsPageTest {
-    private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\\R(.*?)```");
+    
     private static final String STATUS = "proved-assuming-contracts";
 
     @TempDir private Path folder;
 
     private static String block(int index) throws IOException {
-        return JAVA_BLOCK
-                .matcher(Files.readString(Path.of("../docs/advanced-proofs.md")))
-                .results()
-                .toList()
-                .get(index)
-                .group(1);
+        return ManualPages.codeBlocksIn(ManualPages.section("advanced-proofs", "Contracts"), "java").get(index);
     }
 
     private static String hidden() throws IOException {
@@ -153,7 +148,7 @@ class ContractsPageTest {
         assertTrue(report.contains("Proved, assuming 1 tested contract: "), report);
         var readme = Files.readString(out.resolve("README.md"));
         assertTrue(readme.contains("**proved, assuming 1 tested contract**"), readme);
-        assertTrue(readme.contains("InsertKeepsIds: Inserting an id loses no other."), readme);
+        assertTrue(readme.contains("InsertKeepsIds: Inserting an id keeps all others."), readme);
     }
 
     @Test

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Follows the tutorial in `docs/proofs.md`, with the page's own commands.
+/// Follows the tutorial on quorums in `docs/proofs.md`, with the page's own commands.
 @Tag("integration")
 class QuorumProofsPageTest {
     private static final String JAVA_BLOCK = "(?s)```java\\R(.*?)```";
@@ -64,7 +64,7 @@ class QuorumProofsPageTest {
     }
 
     private static List<String> matches(String regex) throws IOException {
-        var page = Files.readString(Path.of("../docs/proofs.md"));
-        return Pattern.compile(regex).matcher(page).results().map(it -> it.group(1)).toList();
+        var section = ManualPages.section("proofs", "From an empty file to a proved export");
+        return Pattern.compile(regex).matcher(section).results().map(it -> it.group(1)).toList();
     }
 }

@@ -9,6 +9,11 @@ import java.lang.annotation.Target;
 /// a numeric member of the bounds.
 ///
 /// Only inductive invariant checking uses it, to enumerate states that may be unreachable.
+///
+/// ```java
+/// record History(@AtMost("lastEpoch") List<HostId> holders)
+///         implements Ghost<History> { … }
+/// ```
 @Target(ElementType.RECORD_COMPONENT)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface AtMost {

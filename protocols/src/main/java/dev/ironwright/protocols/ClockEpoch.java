@@ -12,6 +12,11 @@ import java.lang.annotation.Target;
 /// Stored ticks are not converted. When you change the year for an existing cluster, replace each
 /// component of a state or message that holds a tick with a new one. A server names any that you
 /// have missed.
+///
+/// ```java
+/// @ClockEpoch(2032)
+/// public final class Ledger implements Protocol<Ledger.Bounds> { … }
+/// ```
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface ClockEpoch {

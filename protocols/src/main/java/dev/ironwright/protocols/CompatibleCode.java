@@ -11,6 +11,11 @@ import java.lang.annotation.Target;
 ///
 /// A version is identified by its code digest, which is the `code` line of the `identity` file
 /// in a data directory. This annotation is not part of the digest.
+///
+/// ```java
+/// @CompatibleCode(current = "5b1f0c9e22d4a7e3", earlier = {"e7d63a37603bcf96"})
+/// public final class Ledger implements Protocol<Ledger.Bounds> { … }
+/// ```
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface CompatibleCode {

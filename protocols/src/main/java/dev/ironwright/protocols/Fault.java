@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
 ///
 /// ```java
 /// @Fault
-/// record Crash() implements HostAction<Replica> { … }
+/// public record Fail(Bounds bounds) implements HostSharedAction<Node, Membership> { … }
 /// ```
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -21,10 +21,12 @@ public record Hosts<H>(List<At<H>> all) implements Iterable<At<H>> {
         return all.iterator();
     }
 
+    /// Returns the hosts with their states, in index order.
     public Stream<At<H>> stream() {
         return all.stream();
     }
 
+    /// Returns the state of each host, in index order.
     public Stream<H> states() {
         return all.stream().map(At::state);
     }
@@ -47,6 +49,7 @@ public record Hosts<H>(List<At<H>> all) implements Iterable<At<H>> {
                         .formatted(host, all.stream().map(At::id).toList()));
     }
 
+    /// Returns the number of hosts.
     public int size() {
         return all.size();
     }

@@ -20,6 +20,13 @@ import java.lang.annotation.Target;
 /// On a component of a state or message, it gives the domain for inductive invariant checking.
 /// On a collection, it applies to the elements, unless the domain itself consists of
 /// collections.
+///
+/// A claim's components are named in the same way. Here, `value` ranges over the list `data`:
+///
+/// ```java
+/// record SentIsTaken(At<Sender> sender, At<Receiver> receiver, @In("data") int value)
+///         implements LeadsTo { … }
+/// ```
 @Target(ElementType.RECORD_COMPONENT)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface In {

@@ -28,18 +28,22 @@ public record Inbox<M extends Message>(HostId host, List<Packet<M>> packets)
         return packets.iterator();
     }
 
+    /// Returns the packets.
     public Stream<Packet<M>> stream() {
         return packets.stream();
     }
 
+    /// Returns the message of each packet. Call `toList()` for a list.
     public Stream<M> messages() {
         return packets.stream().map(Packet::message);
     }
 
+    /// Returns the number of packets.
     public int size() {
         return packets.size();
     }
 
+    /// Returns true if there is no packet.
     public boolean isEmpty() {
         return packets.isEmpty();
     }

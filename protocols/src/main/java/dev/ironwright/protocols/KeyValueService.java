@@ -7,6 +7,11 @@ import java.lang.annotation.Target;
 
 /// Marks a protocol that executes [KeyValueRequest]s, so that its servers can accept Redis
 /// connections.
+///
+/// ```java
+/// @KeyValueService(transactions = true)
+/// public final class IronKv implements Protocol<Bounds>, … { … }
+/// ```
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface KeyValueService {

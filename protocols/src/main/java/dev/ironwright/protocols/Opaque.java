@@ -18,6 +18,14 @@ import java.lang.annotation.Target;
 /// @Opaque
 /// static String execute(String request) { return request.strip().toUpperCase(Locale.ROOT); }
 /// ```
+///
+/// With [#arbitrary], a theorem about the following view applies to all views, whereas a check
+/// uses the one in the body:
+///
+/// ```java
+/// @Opaque(arbitrary = true)
+/// static Ballot view() { return new Ballot(1, 1); }
+/// ```
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Opaque {

@@ -23,7 +23,7 @@ public interface Picture {
         return Shape.of(Shape.Form.NOTHING, "", List.of());
     }
 
-    /// Returns a label without a border.
+    /// Returns a label without a border. In any label, `\n` starts a new line.
     default Shape text(Object label) {
         return Shape.of(Shape.Form.TEXT, label, List.of());
     }

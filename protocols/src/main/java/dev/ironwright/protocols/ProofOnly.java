@@ -21,6 +21,17 @@ import java.lang.annotation.Target;
 ///     }
 /// }
 /// ```
+///
+/// A single lemma can also have the annotation itself:
+///
+/// ```java
+/// @ProofOnly
+/// record LockIsAtLatest(At<Host> host, Latest latest, Packets<Transfer> sent)
+///         implements Invariant { … }
+/// ```
+///
+/// Any other liveness claim, such as a [LeadsTo] whose own [Proof] names no liveness lemma or
+/// assumption, stays an ordinary claim.
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface ProofOnly {}

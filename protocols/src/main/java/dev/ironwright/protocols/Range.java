@@ -6,6 +6,13 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /// The inclusive range of a numeric bound, or of each element of a list-valued bound.
+///
+/// ```java
+/// record Bounds(@Default("3") @Range(min = 1) int nodes, @Default("2") int terms) {}
+/// ```
+///
+/// `prove` assumes the minimum, but the maximum only with `--keep-maximum`. On a component of
+/// a state or message, the range is the domain for `induct` and `infer`, and is not enforced.
 @Target(ElementType.RECORD_COMPONENT)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Range {

@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
 ///
 /// The method returns an `int` or a `long`, and has one of two forms:
 ///
-/// - Without parameters, it must never rise while the goal is pending, and must have a lower limit.
+/// - Without parameters, it must never rise while the claim is pending, and must have a lower limit.
 /// - With a [Packet] parameter, it ranks the packets of one class. A step may send one only with
 ///   a rank that is not negative, and that is lower than that of the packet that it consumes.
 ///
@@ -18,6 +18,15 @@ import java.lang.annotation.Target;
 /// @Rank
 /// int hops(Packet<Token> token) {
 ///     return Math.floorMod(host.id().index() - token.destination().index(), bounds.hosts());
+/// }
+/// ```
+///
+/// The following rank is the distance that a lock still has to travel around a ring:
+///
+/// ```java
+/// @Rank
+/// int hops() {
+///     return Math.floorMod(host.id().index() - latest.host.index(), bounds.hosts());
 /// }
 /// ```
 @Target(ElementType.METHOD)

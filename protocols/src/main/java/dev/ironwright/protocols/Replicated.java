@@ -20,7 +20,8 @@ import java.lang.annotation.Target;
 /// - `long term(S state)`, optionally: the term, view or ballot, which an embedded node reports
 ///   with its leadership. It must increase from each leader to the next
 /// - `long appliedIndex(S state)`, optionally: the number of applied log entries, to report lag
-///   and to reject a replica that lags at an upgrade. It is 0 for a spare or a witness
+///   and to reject a replica that lags at an upgrade. It is 0 for a spare, or for a host that
+///   stores no data
 /// - `boolean canServe(S state, Set<HostId> responsive)`, only if a leader needs other servers
 ///   than a majority: whether a leader can serve with these, which include this server
 /// - `Object appliedState(S state)`, optionally: the part of the state that is equal on all
@@ -28,6 +29,18 @@ import java.lang.annotation.Target;
 ///   it is not part of the code digest
 /// - `boolean defersElection(S state)`, only if a lost leader is not replaced until a request
 ///   arrives: true while no request waits. Otherwise a cluster without a leader is unhealthy.
+///
+/// Only `isLeader` is required:
+///
+/// ```java
+/// @Replicated(Failover.Leadership.class)
+/// public final class Failover implements Protocol<Failover.Bounds> {
+///     …
+///     interface Leadership {
+///         static boolean isLeader(Node node) { return node.role() == Role.LEADER; }
+///     }
+/// }
+/// ```
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Replicated {

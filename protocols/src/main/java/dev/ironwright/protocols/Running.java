@@ -7,6 +7,10 @@ import java.lang.annotation.Target;
 
 /// The default value of a parameter in generated servers. It overrides [Default], whose small
 /// values suit model checking but often not deployment.
+///
+/// ```java
+/// @Default("2") @Running("3") @Range(min = 1, max = 9) int members
+/// ```
 @Target(ElementType.RECORD_COMPONENT)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Running {

@@ -21,6 +21,14 @@ import java.util.stream.Stream;
 ///         .fairDelivery();
 /// ```
 ///
+/// Repeating a setting causes a warning, and has this effect:
+///
+/// - A second `over`, `shared`, `ghost` or `clocks` replaces the first.
+/// - A second `clients` or `programs` is ignored.
+/// - A second `faults` adds to the first, and a positive budget replaces the earlier budget of
+///   that fault, even a higher one. Call [#withoutFaults] first to replace all faults.
+/// - Partitions of other kinds are added, and all kinds share the larger budget.
+///
 /// @param shared the possible initial values of the shared variables; empty if there are none
 /// @param ghost the initial ghost variables, if any
 /// @param agreements conditions that restrict the combinations of initial states

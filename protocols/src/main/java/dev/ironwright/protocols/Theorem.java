@@ -7,6 +7,16 @@ import java.lang.annotation.Target;
 
 /// States what `prove` proves by default, for a model that also has claims that are only checked.
 /// It belongs on the protocol or on one [ProofOnly] interface.
+///
+/// ```java
+/// @ProofOnly
+/// @Theorem({
+///     ElectionSafety.class, OneVotePerTerm.class, LeaderAppendOnly.class,
+///     LogMatching.class, LogWithinTerm.class
+/// })
+/// …
+/// interface RaftLemmas { … }
+/// ```
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Theorem {

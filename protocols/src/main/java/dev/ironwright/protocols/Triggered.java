@@ -13,9 +13,11 @@ import java.lang.annotation.Target;
 /// receives a packet or reads a clock. It takes a [Trigger#APPLICATION] action only when its
 /// application calls the embedded node's method for it.
 ///
+/// This election starts when a node has neither heard a leader nor granted a vote for a while:
+///
 /// ```java
-/// @Triggered(value = Trigger.TIMEOUT, restartedBy = FollowLeader.class)
-/// record StartElection() implements HostAction<Server> { … }
+/// @Triggered(value = Trigger.TIMEOUT, restartedBy = {FollowLeader.class, GrantVote.class})
+/// record StartElection() implements HostAction<Node> { … }
 /// ```
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

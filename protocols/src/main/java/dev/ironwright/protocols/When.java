@@ -12,6 +12,11 @@ import java.lang.annotation.Target;
 /// if the condition holds. If the condition is false, a check warns if the action is enabled,
 /// instead of warning if it never is. Nor does it then warn of claims that were never evaluated
 /// for lack of a packet that only such actions receive.
+///
+/// ```java
+/// @When("recordsHistory")
+/// public record ActsAsOneRegister(RealTime time) implements Linearizable { … }
+/// ```
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface When {

@@ -33,8 +33,8 @@ import java.util.stream.Collectors;
 class LanguageGuideTest {
 
     private static final String GUIDE =
-            read(Path.of("../docs/language.md")) + read(Path.of("../docs/language.md"));
-    private static final Pattern FENCED = Pattern.compile("```(java)?\n(.*?)```", Pattern.DOTALL);
+            read(Path.of("../docs/language.md"));
+    private static final Pattern FENCED = Pattern.compile("```(?:(java)|\\w*)\n(.*?)```", Pattern.DOTALL);
 
     @ParameterizedTest
     @CsvSource(
@@ -61,7 +61,7 @@ class LanguageGuideTest {
 
     @Test
     void exampleVariantHasDocumentedCounterexample(@TempDir Path folder) throws IOException {
-        var text = snippets().stream().filter(s -> s.contains("expect:")).findFirst().orElseThrow();
+        var text = snippets().stream().filter(s -> s.contains("expect: violated OneHolder")).findFirst().orElseThrow();
         Files.writeString(folder.resolve("Token.java"), protocol("Token"));
         Files.writeString(folder.resolve("Token.keeps-it.variant"), text);
         var loaded = Loader.load(folder.resolve("Token.java") + ":keeps-it");
@@ -89,7 +89,12 @@ class LanguageGuideTest {
                         .filter(code -> !code.contains("implements Protocol"))
                         .toList();
         assertFalse(quotes.isEmpty());
-        quotes.forEach(code -> assertTrue(samples.contains(code), code));
+        var compactSamples = samples.replaceAll("\\s", "");
+        for (var code : quotes) {
+            // A fragment may end with an ellipsis and its closing brace.
+            var quoted = code.replaceFirst("(?s)….*", "").replaceAll("\\s", "");
+            assertTrue(compactSamples.contains(quoted), code);
+        }
     }
 
     private static String protocol(String name) {

@@ -193,9 +193,9 @@ class CommandMatrixTest {
 
     private static List<Rejection> documentedRejections() throws IOException {
         return Files.readAllLines(ModelCorpus.ROOT.resolve("docs/guarantees.md")).stream()
-                .dropWhile(line -> !line.equals("## Rejected models"))
+                .dropWhile(line -> !line.equals("### Rejected models"))
                 .skip(1)
-                .takeWhile(line -> !line.startsWith("## "))
+                .takeWhile(line -> !line.startsWith("#"))
                 .filter(line -> line.startsWith("| `"))
                 .map(line -> Arrays.asList(line.split("\\|", -1)))
                 .map(cells -> new Rejection(codeSpans(cells.get(1)), codeSpans(cells.get(3))))

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// Follows `docs/advanced-proofs.md`, and runs the exported sources as real processes.
+/// Follows the lease tutorial in `docs/advanced-proofs.md`, and runs its export as real processes.
 class LeaseGuideTest {
     private static final Path GUIDE = Path.of(System.getProperty("tests.root"), "docs/advanced-proofs.md");
     private static final String MODEL = "AskedLease.java";
@@ -40,7 +40,7 @@ class LeaseGuideTest {
     @Tag("integration")
     @Test
     void leaseIsCorrectedProvedAndHandedOver() throws Exception {
-        var guide = Files.readString(GUIDE);
+        var guide = readGuide();
         var exitCodes = new ArrayList<Integer>();
         for (var command : COMMAND.matcher(guide).results().toList()) {
             writeModel(guide.substring(0, command.start()));
@@ -65,11 +65,16 @@ class LeaseGuideTest {
     @Tag("long")
     @Test
     void leaseIsProvedWithTwoMoreSolverSeeds() throws IOException {
-        writeModel(Files.readString(GUIDE));
+        writeModel(readGuide());
         for (int seed : Seeds.share(1, 3).toArray()) {
             var run = run("prove " + MODEL + " --liveness --no-lemma-search --seed " + seed);
             assertEquals(0, run.exit(), run::toString);
         }
+    }
+
+    private static String readGuide() throws IOException {
+        var page = Files.readString(GUIDE);
+        return page.substring(page.indexOf("## Leases and deadlines"));
     }
 
     /// Writes the model that a reader has after following the text.

@@ -30,6 +30,10 @@ import java.util.stream.Stream;
 /// need not be reachable, so the audit moves the integers of sampled states, and the bounds, next
 /// to the constants of the source. It keeps the states that satisfy the invariants, and takes a
 /// step. The proof assumes that opaque code does not throw, so the audit also notes an exception.
+///
+/// The constants include computed ones, such as `1 << 9`. If the model has opaque code, the
+/// audit also tries the lengths of strings and lists in the source, powers of two up to 2,048,
+/// and large values of all bounds at once. It is limited by work, so its result is repeatable.
 public final class ProofAudit {
 
     private static final int MAX_OTHER_INSTANCES = 12;
