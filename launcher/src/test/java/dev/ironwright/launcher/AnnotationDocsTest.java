@@ -30,8 +30,7 @@ class AnnotationDocsTest {
 
     @Test
     void everyAnnotationHasAnExample() throws IOException {
-        examplesByAnnotation()
-                .forEach((name, examples) -> assertFalse(examples.isEmpty(), name));
+        examplesByAnnotation().forEach((name, examples) -> assertFalse(examples.isEmpty(), name));
     }
 
     @Test

@@ -16,20 +16,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Follows the tutorial on contracts in `docs/advanced-proofs.md`.
 @Tag("integration")
 class ContractsPageTest {
-    
+
     private static final String STATUS = "proved-assuming-contracts";
 
     @TempDir private Path folder;
 
     private static String block(int index) throws IOException {
-        return ManualPages.codeBlocksIn(ManualPages.section("advanced-proofs", "Contracts"), "java").get(index);
+        return ManualPages.codeBlocksIn(ManualPages.section("advanced-proofs", "Contracts"), "java")
+                .get(index);
     }
 
     private static String hidden() throws IOException {

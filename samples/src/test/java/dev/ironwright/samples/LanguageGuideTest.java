@@ -32,9 +32,9 @@ import java.util.stream.Collectors;
 /// samples.
 class LanguageGuideTest {
 
-    private static final String GUIDE =
-            read(Path.of("../docs/language.md"));
-    private static final Pattern FENCED = Pattern.compile("```(?:(java)|\\w*)\n(.*?)```", Pattern.DOTALL);
+    private static final String GUIDE = read(Path.of("../docs/language.md"));
+    private static final Pattern FENCED =
+            Pattern.compile("```(?:(java)|\\w*)\n(.*?)```", Pattern.DOTALL);
 
     @ParameterizedTest
     @CsvSource(
@@ -61,7 +61,11 @@ class LanguageGuideTest {
 
     @Test
     void exampleVariantHasDocumentedCounterexample(@TempDir Path folder) throws IOException {
-        var text = snippets().stream().filter(s -> s.contains("expect: violated OneHolder")).findFirst().orElseThrow();
+        var text =
+                snippets().stream()
+                        .filter(s -> s.contains("expect: violated OneHolder"))
+                        .findFirst()
+                        .orElseThrow();
         Files.writeString(folder.resolve("Token.java"), protocol("Token"));
         Files.writeString(folder.resolve("Token.keeps-it.variant"), text);
         var loaded = Loader.load(folder.resolve("Token.java") + ":keeps-it");

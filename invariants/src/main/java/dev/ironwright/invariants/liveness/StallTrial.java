@@ -32,6 +32,9 @@ import java.util.stream.IntStream;
 /// Examines a state from which one fair run has not met one tuple of a claim. The runs only select
 /// states: a violation is always the result of the exhaustive search for lassos.
 ///
+/// If five runs of eight periods for each host miss the claim, the trace is shortened. Without a
+/// lasso, four runs that are about four times as long make the state a suspected stall.
+///
 /// @param tables the walker's tables, to which all paths refer
 /// @param bounded takes runs on those tables
 record StallTrial(

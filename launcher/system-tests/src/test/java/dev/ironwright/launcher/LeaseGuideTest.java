@@ -27,7 +27,8 @@ import java.util.regex.Pattern;
 
 /// Follows the lease tutorial in `docs/advanced-proofs.md`, and runs its export as real processes.
 class LeaseGuideTest {
-    private static final Path GUIDE = Path.of(System.getProperty("tests.root"), "docs/advanced-proofs.md");
+    private static final Path GUIDE =
+            Path.of(System.getProperty("tests.root"), "docs/advanced-proofs.md");
     private static final String MODEL = "AskedLease.java";
     private static final String PROJECT = "asked-lease";
     private static final Pattern EDIT =
