@@ -2,20 +2,15 @@ package dev.ironwright.invariants;
 
 import dev.ironwright.invariants.estimate.PartNames;
 import dev.ironwright.protocols.internal.bytecode.ClassFiles;
+import dev.ironwright.protocols.internal.bytecode.MemberName;
 import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
 import dev.ironwright.protocols.model.Component;
 import dev.ironwright.protocols.model.Instance;
 
-import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeElement;
 import java.lang.classfile.instruction.FieldInstruction;
-import java.lang.classfile.instruction.InvokeDynamicInstruction;
-import java.lang.classfile.instruction.InvokeInstruction;
-import java.lang.constant.ConstantDesc;
-import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.reflect.RecordComponent;
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,51 +24,47 @@ import java.util.stream.Stream;
 /// claim: comparing two records reads all of their fields.
 public final class Mentions {
 
-    private final Set<String> referencedMembers = new HashSet<>();
-    private final ArrayDeque<Member> membersToScan = new ArrayDeque<>();
     private final ModelClassIndex classIndex;
+    private final Set<MemberName> referencedMembers;
 
-    private Mentions(Class<?> protocolClass) {
-        classIndex = new ModelClassIndex(protocolClass);
+    private Mentions(Instance instance, Stream<Class<?>> scannedClasses) {
+        classIndex = new ModelClassIndex(instance.model().type());
+        referencedMembers =
+                classIndex.reachableMembers(
+                        scannedClasses.flatMap(this::methodsOf),
+                        it -> classIndex.codeOf(it).flatMap(Mentions::referencesOf));
     }
-
-    private record Member(String ownerInternalName, String name) {}
 
     /// Collects the references of a class and of all model code that it calls.
     public static Mentions by(Class<?> type, Instance instance) {
-        var mentions = new Mentions(instance.model().type());
-        mentions.addAllMethods(ClassFiles.internalName(type));
-        mentions.scanPendingMembers();
-        return mentions;
+        return new Mentions(instance, Stream.of(type));
     }
 
     /// Returns true if the scanned code calls a constructor of this type.
     public boolean make(Class<?> type) {
-        return referencedMembers.contains(ClassFiles.internalName(type) + ".<init>");
+        return references(type, "<init>");
     }
 
     /// Returns true if the scanned code references a method or record component of this type.
     public boolean read(Class<?> type) {
         return Arrays.stream(type.getDeclaredMethods())
-                .anyMatch(it ->
-                        referencedMembers.contains(
-                                ClassFiles.internalName(type) + "." + it.getName()));
+                .anyMatch(it -> references(type, it.getName()));
     }
 
     /// Returns true if the scanned code references this record component.
     public boolean readsComponent(RecordComponent component) {
-        var owner = ClassFiles.internalName(component.getDeclaringRecord());
-        return referencedMembers.contains(owner + "." + component.getName());
+        return references(component.getDeclaringRecord(), component.getName());
+    }
+
+    private boolean references(Class<?> owner, String name) {
+        return referencedMembers.contains(MemberName.of(owner, name));
     }
 
     /// Returns the names that no claim references, as `Host.field`, `Message packets` or
     /// `Bounds.name`; empty if the bytecode is unavailable.
     public static Optional<List<String>> unmentioned(Instance instance) {
-        var mentions = new Mentions(instance.model().type());
-        for (var claim : instance.model().claims()) {
-            mentions.addAllMethods(ClassFiles.internalName(claim.record()));
-        }
-        mentions.scanPendingMembers();
+        var mentions =
+                new Mentions(instance, instance.model().claims().stream().map(it -> it.record()));
         return mentions.classIndex.hasMissingClassFiles()
                 ? Optional.empty()
                 : Optional.of(mentions.unmentionedNames(instance));
@@ -101,13 +92,11 @@ public final class Mentions {
 
     private void addUnmentionedFields(
             Class<?> type, String ownerLabel, Set<String> unmentionedNames) {
-        var ownerInternalName = ClassFiles.internalName(type);
         var components = type.getRecordComponents();
         for (int i = 0; components != null && i < components.length; i++) {
             if (ownerLabel.equals("Bounds") && components[i].getType().isRecord()) {
                 addUnmentionedFields(components[i].getType(), ownerLabel, unmentionedNames);
-            } else if (!referencedMembers.contains(
-                    ownerInternalName + "." + components[i].getName())) {
+            } else if (!readsComponent(components[i])) {
                 unmentionedNames.add(ownerLabel + "." + components[i].getName());
             }
         }
@@ -148,66 +137,15 @@ public final class Mentions {
         };
     }
 
-    private void addAllMethods(String ownerInternalName) {
-        classIndex
-                .classFile(ownerInternalName)
-                .ifPresent(classModel ->
-                        classModel
-                                .methods()
-                                .forEach(method ->
-                                        addMember(
-                                                ownerInternalName,
-                                                method.methodName().stringValue())));
+    private Stream<MemberName> methodsOf(Class<?> type) {
+        return classIndex.classFile(ClassFiles.internalName(type)).stream()
+                .flatMap(file -> file.methods().stream())
+                .map(method -> MemberName.of(type, method.methodName().stringValue()));
     }
 
-    private void addMember(String ownerInternalName, String name) {
-        if (classIndex.isModelClass(ownerInternalName)
-                && referencedMembers.add(ownerInternalName + "." + name)) {
-            membersToScan.add(new Member(ownerInternalName, name));
-        }
-    }
-
-    private void scanPendingMembers() {
-        while (!membersToScan.isEmpty()) {
-            var pendingMember = membersToScan.removeFirst();
-            classIndex
-                    .classFile(pendingMember.ownerInternalName)
-                    .ifPresent(classModel -> scanMethods(classModel, pendingMember));
-        }
-    }
-
-    /// Scans the bytecode of a method, and queues each method and field that it references.
-    /// All overloads of the method are scanned.
-    private void scanMethods(ClassModel classModel, Member member) {
-        for (var method : classModel.methods()) {
-            if (!method.methodName().stringValue().equals(member.name)) {
-                continue;
-            }
-            method.code()
-                    .ifPresent(code ->
-                            code.forEach(codeElement -> {
-                                switch (codeElement) {
-                                    case InvokeInstruction call ->
-                                            addMember(
-                                                    call.owner().asInternalName(),
-                                                    call.name().stringValue());
-                                    case FieldInstruction fieldAccess ->
-                                            addMember(
-                                                    fieldAccess.owner().asInternalName(),
-                                                    fieldAccess.name().stringValue());
-                                    case InvokeDynamicInstruction dynamicCall ->
-                                            dynamicCall
-                                                    .bootstrapArgs()
-                                                    .forEach(this::addMethodHandleTarget);
-                                    default -> {}
-                                }
-                            }));
-        }
-    }
-
-    private void addMethodHandleTarget(ConstantDesc bootstrapArgument) {
-        if (bootstrapArgument instanceof DirectMethodHandleDesc handle) {
-            addMember(ClassFiles.internalName(handle.owner()), handle.methodName());
-        }
+    private static Stream<MemberName> referencesOf(CodeElement element) {
+        return element instanceof FieldInstruction field
+                ? Stream.of(MemberName.of(field.field()))
+                : MemberName.calledBy(element);
     }
 }

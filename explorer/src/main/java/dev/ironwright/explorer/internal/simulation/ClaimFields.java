@@ -4,16 +4,12 @@ import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Final;
 import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.Temporal;
-import dev.ironwright.protocols.internal.bytecode.ClassFiles;
+import dev.ironwright.protocols.internal.bytecode.MemberName;
 import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
 import dev.ironwright.protocols.model.Model;
 
-import java.lang.classfile.CodeElement;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.FieldInstruction;
-import java.lang.classfile.instruction.InvokeDynamicInstruction;
-import java.lang.classfile.instruction.InvokeInstruction;
-import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.reflect.RecordComponent;
 import java.util.HashSet;
 import java.util.Set;
@@ -23,52 +19,30 @@ import java.util.stream.Stream;
 /// search, so it may be incomplete.
 final class ClaimFields {
 
-    private final Set<String> fields = new HashSet<>();
-    private final Set<String> visitedMethods = new HashSet<>();
-    private final ModelClassIndex classes;
+    private final Set<MemberName> fields = new HashSet<>();
 
     ClaimFields(Model model) {
-        classes = new ModelClassIndex(model.type());
+        var roots = Stream.<MemberName>builder();
         for (var claim : model.claims()) {
             if (Stream.of(Temporal.class, Reachable.class, Constraint.class, Final.class)
                     .noneMatch(claim::is)) {
                 for (var method : claim.record().getDeclaredMethods()) {
-                    scanMethods(ClassFiles.internalName(claim.record()), method.getName());
+                    roots.add(MemberName.of(claim.record(), method.getName()));
                 }
+            }
+        }
+        var classes = new ModelClassIndex(model.type());
+        var methods =
+                classes.reachableMembers(
+                        roots.build(), it -> classes.codeOf(it).flatMap(MemberName::calledBy));
+        for (var element : methods.stream().flatMap(classes::codeOf).toList()) {
+            if (element instanceof FieldInstruction it && it.opcode() == Opcode.GETFIELD) {
+                fields.add(MemberName.of(it.field()));
             }
         }
     }
 
     boolean contains(RecordComponent component) {
-        var owner = ClassFiles.internalName(component.getDeclaringRecord());
-        return fields.contains(owner + "." + component.getName());
-    }
-
-    private void scanMethods(String owner, String name) {
-        if (classes.isModelClass(owner) && visitedMethods.add(owner + "." + name)) {
-            classes.classFile(owner).stream()
-                    .flatMap(type -> type.methods().stream())
-                    .filter(method -> method.methodName().equalsString(name))
-                    .flatMap(method -> method.code().stream())
-                    .forEach(code -> code.forEach(this::scan));
-        }
-    }
-
-    private void scan(CodeElement element) {
-        switch (element) {
-            case FieldInstruction field when field.opcode() == Opcode.GETFIELD ->
-                    fields.add(field.owner().asInternalName() + "." + field.name().stringValue());
-            case InvokeInstruction call ->
-                    scanMethods(call.owner().asInternalName(), call.name().stringValue());
-            case InvokeDynamicInstruction call -> {
-                for (var argument : call.bootstrapArgs()) {
-                    if (argument instanceof DirectMethodHandleDesc handle
-                            && handle.owner().isClassOrInterface()) {
-                        scanMethods(ClassFiles.internalName(handle.owner()), handle.methodName());
-                    }
-                }
-            }
-            default -> {}
-        }
+        return fields.contains(MemberName.of(component.getDeclaringRecord(), component.getName()));
     }
 }

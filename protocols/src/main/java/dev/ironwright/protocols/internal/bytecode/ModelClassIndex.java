@@ -4,6 +4,8 @@ import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.model.Model;
 
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,9 +14,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Defines the code of a model for all bytecode analyses, and caches its parsed class files.
 ///
@@ -121,6 +126,32 @@ public final class ModelClassIndex {
     /// Returns true if [#classFile] has failed to find a file.
     public boolean hasMissingClassFiles() {
         return classFilesByName.containsValue(Optional.<ClassModel>empty());
+    }
+
+    /// Returns the instructions of all methods with this name.
+    public Stream<CodeElement> codeOf(MemberName member) {
+        return classFile(member.owner()).stream()
+                .flatMap(type -> type.methods().stream())
+                .filter(method -> method.methodName().equalsString(member.name()))
+                .flatMap(method -> method.code().stream())
+                .flatMap(CodeModel::elementStream);
+    }
+
+    /// Returns the members of model classes that the roots use, directly or through other such
+    /// members, including the roots.
+    ///
+    /// @param uses returns the members that one member uses, which sets the precision
+    public Set<MemberName> reachableMembers(
+            Stream<MemberName> roots, Function<MemberName, Stream<MemberName>> uses) {
+        var reached = new HashSet<MemberName>();
+        var pending = new ArrayDeque<>(roots.toList());
+        while (!pending.isEmpty()) {
+            var member = pending.remove();
+            if (isModelClass(member.owner()) && reached.add(member)) {
+                uses.apply(member).forEach(pending::add);
+            }
+        }
+        return reached;
     }
 
     /// Returns the class files of the roots, and of all model classes that they depend on,

@@ -2,6 +2,7 @@ package dev.ironwright.protocols.generator.internal;
 
 import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.compile.InMemory;
+import dev.ironwright.protocols.internal.bytecode.MemberName;
 import dev.ironwright.protocols.model.Instance;
 
 import java.lang.classfile.ClassFile;
@@ -88,7 +89,8 @@ public final class ClientReferences {
                             .filter(this::mayRun)
                             .flatMap(method -> method.code().stream())
                             .flatMap(CodeModel::elementStream)
-                            .flatMap(ClientReferences::calledNames)
+                            .flatMap(MemberName::calledBy)
+                            .map(MemberName::name)
                             .toList();
         } while (usedMethodNames.addAll(names));
     }
@@ -101,17 +103,6 @@ public final class ClientReferences {
                 || method.flags().has(AccessFlag.PUBLIC)
                 || name.startsWith("<")
                 || usedMethodNames.contains(name);
-    }
-
-    private static Stream<String> calledNames(CodeElement element) {
-        return switch (element) {
-            case InvokeInstruction call -> Stream.of(call.name().stringValue());
-            case InvokeDynamicInstruction call ->
-                    call.bootstrapArgs().stream()
-                            .filter(DirectMethodHandleDesc.class::isInstance)
-                            .map(target -> ((DirectMethodHandleDesc) target).methodName());
-            default -> Stream.empty();
-        };
     }
 
     private boolean isReferringServerCode(MethodModel method) {

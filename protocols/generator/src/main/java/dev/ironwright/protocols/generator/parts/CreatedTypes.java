@@ -1,20 +1,13 @@
 package dev.ironwright.protocols.generator.parts;
 
-import dev.ironwright.protocols.internal.bytecode.ClassFiles;
+import dev.ironwright.protocols.internal.bytecode.MemberName;
 import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
 
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
-import java.lang.classfile.MethodModel;
 import java.lang.classfile.instruction.FieldInstruction;
-import java.lang.classfile.instruction.InvokeDynamicInstruction;
-import java.lang.classfile.instruction.InvokeInstruction;
-import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.reflect.AccessFlag;
-import java.util.ArrayDeque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -25,67 +18,44 @@ import java.util.stream.Stream;
 final class CreatedTypes {
 
     private static final String CONSTRUCTOR = "<init>";
+    private static final String INITIALIZER = "<clinit>";
 
     private final ModelClassIndex index;
-    private final Set<String> createdClasses = new HashSet<>();
-    private final Set<Call> calls = new HashSet<>();
-    private final Queue<Call> unvisited = new ArrayDeque<>();
-
-    private record Call(String owner, String name) {}
+    private final Set<MemberName> reached;
 
     /// @param clientClasses the classes whose instances run in the client
     CreatedTypes(Class<?> protocol, List<? extends Class<?>> clientClasses) {
         index = new ModelClassIndex(protocol);
-        clientClasses.forEach(type -> add(ClassFiles.internalName(type), CONSTRUCTOR));
-        while (!unvisited.isEmpty()) {
-            var call = unvisited.remove();
-            index.classFile(call.owner).ifPresent(type -> visit(type, call.name));
-        }
+        reached =
+                index.reachableMembers(
+                        clientClasses.stream().map(type -> MemberName.of(type, CONSTRUCTOR)),
+                        it ->
+                                index.classFile(it.owner()).stream()
+                                        .flatMap(type -> usesOf(type, it)));
     }
 
     boolean contains(Class<?> type) {
-        return createdClasses.contains(ClassFiles.internalName(type));
+        var constructor = MemberName.of(type, CONSTRUCTOR);
+        return reached.contains(constructor) && index.classFile(constructor.owner()).isPresent();
     }
 
-    private void add(String owner, String name) {
-        for (var call : new Call[] {new Call(owner, name), new Call(owner, "<clinit>")}) {
-            if (index.isModelClass(owner) && calls.add(call)) {
-                unvisited.add(call);
-            }
-        }
-    }
-
-    private void visit(ClassModel type, String name) {
-        boolean isCreated = name.equals(CONSTRUCTOR);
-        if (isCreated) {
-            createdClasses.add(type.thisClass().asInternalName());
-        }
+    private static Stream<MemberName> usesOf(ClassModel type, MemberName member) {
+        var name = member.name();
+        var uses = Stream.<MemberName>builder().add(new MemberName(member.owner(), INITIALIZER));
         Stream.concat(type.superclass().stream(), type.interfaces().stream())
-                .forEach(supertype -> add(supertype.asInternalName(), name));
+                .forEach(supertype -> uses.add(new MemberName(supertype.asInternalName(), name)));
         for (var method : type.methods()) {
-            if (method.methodName().equalsString(name) || (isCreated && !isStatic(method))) {
-                method.code().ifPresent(code -> code.forEach(this::visit));
+            if (method.methodName().equalsString(name)
+                    || (name.equals(CONSTRUCTOR) && !method.flags().has(AccessFlag.STATIC))) {
+                method.code().ifPresent(code -> code.forEach(it -> usesOf(it).forEach(uses)));
             }
         }
+        return uses.build();
     }
 
-    private static boolean isStatic(MethodModel method) {
-        return method.flags().has(AccessFlag.STATIC);
-    }
-
-    private void visit(CodeElement element) {
-        switch (element) {
-            case InvokeInstruction call ->
-                    add(call.owner().asInternalName(), call.name().stringValue());
-            case FieldInstruction field -> add(field.owner().asInternalName(), "<clinit>");
-            case InvokeDynamicInstruction call -> {
-                for (var argument : call.bootstrapArgs()) {
-                    if (argument instanceof DirectMethodHandleDesc target) {
-                        add(ClassFiles.internalName(target.owner()), target.methodName());
-                    }
-                }
-            }
-            default -> {}
-        }
+    private static Stream<MemberName> usesOf(CodeElement element) {
+        return element instanceof FieldInstruction field
+                ? Stream.of(new MemberName(field.owner().asInternalName(), INITIALIZER))
+                : MemberName.calledBy(element);
     }
 }
