@@ -27,7 +27,6 @@ import org.opentest4j.AssertionFailedError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -172,9 +171,7 @@ public final class ImplementationCheck<B extends Record> {
 
     private Instance instantiate(
             Record values, Map<String, String> overrides, Optional<Network> network) {
-        var settings = new LinkedHashMap<String, String>();
-        BoundsType.valuesOf(values)
-                .forEach((name, value) -> settings.put(name, BoundsType.setting(value)));
+        var settings = BoundsType.settingsOf(values);
         settings.putAll(overrides);
         return ProtocolClass.configured(loadModel(), protocol).within(settings, network);
     }

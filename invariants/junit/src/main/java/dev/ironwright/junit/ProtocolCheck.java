@@ -112,8 +112,7 @@ public final class ProtocolCheck {
     /// Creates a check with the given bounds. Call [#run] to execute it.
     public static <B extends Record> ProtocolCheck of(Protocol<B> protocol, B bounds) {
         var check = of(protocol);
-        BoundsType.valuesOf(bounds)
-                .forEach((name, value) -> check.boundSettings.put(name, BoundsType.setting(value)));
+        check.boundSettings.putAll(BoundsType.settingsOf(bounds));
         return check;
     }
 

@@ -1,7 +1,6 @@
 package dev.ironwright.invariants.conform;
 
 import com.google.common.base.Joiner;
-import com.google.common.collect.Maps;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
@@ -220,10 +219,7 @@ public final class StepLogs implements Closeable {
     public LoggedInstance instantiate(Instance configured, Map<String, String> fixedSettings) {
         var model = configured.model();
         var network = Optional.of(configured.setup().network());
-        var settings =
-                new LinkedHashMap<>(
-                        Maps.transformValues(
-                                model.bounds().values(configured.bounds()), BoundsType::setting));
+        var settings = BoundsType.settingsOf(configured.bounds());
         var known = new LinkedHashMap<>(model.bounds().withAddedParameters(boundSettings()));
         known.keySet().retainAll(settings.keySet());
         known.putAll(fixedSettings);

@@ -10,7 +10,6 @@ import dev.ironwright.protocols.model.Model;
 import dev.ironwright.protocols.model.Records;
 
 import java.lang.reflect.RecordComponent;
-import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -49,9 +48,7 @@ public final class BoundLifter {
     private static Instance withExploringValues(Instance boundedInstance) {
         var boundsType = boundedInstance.model().bounds();
         var boundValues = boundsType.values(boundedInstance.bounds());
-        var boundSettings = new LinkedHashMap<String, String>();
-        boundValues.forEach((boundName, boundValue) ->
-                boundSettings.put(boundName, BoundsType.setting(boundValue)));
+        var boundSettings = BoundsType.settingsOf(boundedInstance.bounds());
         for (var bound : boundsType.bounds()) {
             var component = boundComponent(boundsType, bound.name());
             var exploringAnnotation = component.getAnnotation(Exploring.class);

@@ -167,7 +167,7 @@ final class ScenarioWriter {
             var defaultNetwork =
                     modelInstance
                             .model()
-                            .within(allSettings(modelInstance), Optional.empty())
+                            .within(BoundsType.settingsOf(modelInstance.bounds()), Optional.empty())
                             .setup()
                             .network();
             return network == defaultNetwork ? Optional.empty() : Optional.of(network);
@@ -175,16 +175,5 @@ final class ScenarioWriter {
             // Some settings, such as a capacity, are valid only on the network that was chosen.
             return Optional.of(network);
         }
-    }
-
-    private static Map<String, String> allSettings(Instance modelInstance) {
-        var boundSettings = new LinkedHashMap<String, String>();
-        modelInstance
-                .model()
-                .bounds()
-                .values(modelInstance.bounds())
-                .forEach((boundName, value) ->
-                        boundSettings.put(boundName, BoundsType.setting(value)));
-        return boundSettings;
     }
 }

@@ -11,7 +11,9 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -426,6 +428,26 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
             }
         }
         return valuesByName;
+    }
+
+    /// Returns a new map of the values of any bounds record, in command-line syntax.
+    public static Map<String, String> settingsOf(Record boundsValue) {
+        var settings = new LinkedHashMap<String, String>();
+        valuesOf(boundsValue).forEach((name, value) -> settings.put(name, setting(value)));
+        return settings;
+    }
+
+    /// Returns a new list of numbers, which is truncated to a size, or is extended to it by the
+    /// numbers after the greatest.
+    public static List<Long> resized(List<?> list, long size) {
+        var numbers = new ArrayList<Long>();
+        list.stream()
+                .limit(Math.max(0, size))
+                .forEach(it -> numbers.add(((Number) it).longValue()));
+        while (numbers.size() < size) {
+            numbers.add(numbers.isEmpty() ? 1 : Collections.max(numbers) + 1);
+        }
+        return numbers;
     }
 
     static IllegalArgumentException toRejectionError(

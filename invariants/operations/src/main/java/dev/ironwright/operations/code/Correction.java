@@ -24,7 +24,6 @@ import dev.ironwright.reports.explain.TimedRequests;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -130,11 +129,7 @@ public record Correction(
 
     /// The model keeps its own network unless the user chose one, because a variant may change it.
     private static Instance withSettingsOf(Instance original, Model model) {
-        var settings = new LinkedHashMap<String, String>();
-        original.model()
-                .bounds()
-                .values(original.bounds())
-                .forEach((name, value) -> settings.put(name, BoundsType.setting(value)));
+        var settings = BoundsType.settingsOf(original.bounds());
         settings.keySet().retainAll(Values.map(model.bounds().bounds(), BoundsType.Bound::name));
         var declaredNetwork = original.model().within(original.bounds()).setup().network();
         return model.within(

@@ -10,6 +10,7 @@ import dev.ironwright.protocols.generator.cells.Comparison;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.generator.internal.export.Export;
 import dev.ironwright.protocols.internal.Shell;
+import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.reports.Severity;
 import dev.ironwright.reports.TextFormat;
@@ -79,7 +80,7 @@ public record GenerationResult(
             Instance instance, Optional<Trace> trace, String step, String model, String code) {
         /// Returns the bounds in the syntax of `--set`.
         public Map<String, String> bounds() {
-            return SampleBounds.settingsOf(instance);
+            return BoundsType.settingsOf(instance.bounds());
         }
 
         void addTo(DocumentBuilder out) {

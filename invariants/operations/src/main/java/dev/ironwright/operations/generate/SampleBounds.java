@@ -12,8 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /// Chooses the bounds at which generated code is sampled. Numbers grow gradually, because an
 /// instance lists all values of its actions' parameters before its size is known.
@@ -35,7 +33,8 @@ final class SampleBounds {
     /// Returns the checked instance with its `@Exploring` values, if they are valid.
     Instance exploring() {
         try {
-            return changed(checked, settingsOf(BoundLifter.liftBounds(checked)));
+            return changed(
+                    checked, BoundsType.settingsOf(BoundLifter.liftBounds(checked).bounds()));
         } catch (IllegalArgumentException | MistakeException _) {
             return checked;
         }
@@ -137,10 +136,8 @@ final class SampleBounds {
         if (list.isEmpty() || current >= size || !(list.getFirst() instanceof Number)) {
             return Optional.empty();
         }
-        long greatest =
-                list.stream().mapToLong(it -> ((Number) it).longValue()).max().orElseThrow();
-        var added = LongStream.rangeClosed(greatest + 1, bound.max()).limit(size - current).boxed();
-        return Optional.of(BoundsType.setting(Stream.concat(list.stream(), added).toList()));
+        var numbers = Values.filter(BoundsType.resized(list, size), it -> it <= bound.max());
+        return Optional.of(BoundsType.setting(numbers));
     }
 
     /// Returns a negative number for a bound that is not a size.
@@ -166,16 +163,8 @@ final class SampleBounds {
     }
 
     private static Map<String, String> merged(Instance start, Map<String, String> changes) {
-        var settings = settingsOf(start);
+        var settings = BoundsType.settingsOf(start.bounds());
         settings.putAll(changes);
-        return settings;
-    }
-
-    /// Returns all bounds in the syntax of `--set`.
-    static Map<String, String> settingsOf(Instance instance) {
-        var settings = new LinkedHashMap<String, String>();
-        BoundsType.valuesOf(instance.bounds())
-                .forEach((name, value) -> settings.put(name, BoundsType.setting(value)));
         return settings;
     }
 }

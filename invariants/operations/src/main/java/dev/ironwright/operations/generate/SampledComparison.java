@@ -6,6 +6,7 @@ import dev.ironwright.explorer.steps.Watchdog;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.internal.coverage.BranchCoverage;
 import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.reports.TextFormat;
 
@@ -22,6 +23,12 @@ import java.util.stream.Collectors;
 
 /// Compares generated code with its model beyond the checked bounds: with the servers' settings,
 /// and at large bounds. Only a difference fails the export. Other obstacles are reported.
+///
+/// The first sample has the servers' parameters, and the `@Exploring` or checked values of the
+/// other bounds. The second raises the `@Exploring` or checked values towards 5, and the others
+/// raise the servers' settings towards 10 and 21. Negative numbers and empty lists stay as they
+/// are, and a sample with the bounds of an earlier one is omitted. The walks ignore state
+/// constraints, and compare every action in each state, whether or not it is enabled.
 final class SampledComparison {
     private static final int MODERATE_SIZE = 5;
     private static final List<Integer> LARGE_SIZES = List.of(10, 21);
@@ -107,7 +114,7 @@ final class SampledComparison {
             samples.add(
                     new ComparisonCoverage.Sample(
                             name,
-                            SampleBounds.settingsOf(it.instance()),
+                            BoundsType.settingsOf(it.instance().bounds()),
                             it.hostSteps(),
                             it.problem()));
         });

@@ -1,5 +1,6 @@
 package dev.ironwright.prover.lemmas;
 
+import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.prover.validation.ModelSizes;
 import dev.ironwright.prover.validation.ModelSizes.SizedInstance;
 import dev.ironwright.prover.value.Role;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The bounds at which a search samples. Small instances have many accidental invariants, so most
 /// bounds are larger than the default ones.
@@ -100,16 +102,12 @@ record SampleSizes(
         return size;
     }
 
-    private static List<Object> longer(List<?> list) {
-        var result = new ArrayList<Object>(list);
-        if (!list.isEmpty() && list.getLast() instanceof Number) {
-            result.add(
-                    list.stream().mapToLong(it -> ((Number) it).longValue()).max().orElseThrow()
-                            + 1);
-        } else if (!list.isEmpty() && list.getLast() instanceof String last) {
-            result.add(last + "x");
-        }
-        return result;
+    private static List<?> longer(List<?> list) {
+        return switch (list.isEmpty() ? null : list.getLast()) {
+            case Number _ -> BoundsType.resized(list, list.size() + 1L);
+            case String last -> Stream.concat(list.stream(), Stream.of(last + "x")).toList();
+            case null, default -> list;
+        };
     }
 
     private static Object randomNear(Object value, List<Integer> changes, SplittableRandom random) {

@@ -340,15 +340,7 @@ public final class ModelSizes {
         if (!(baseValueOf(boundName) instanceof List<?> list)) {
             return Map.of(boundName, Long.toString(size));
         }
-        var numbers =
-                new ArrayList<Long>(
-                        list.stream()
-                                .map(element -> ((Number) element).longValue())
-                                .limit(Math.max(0, size))
-                                .toList());
-        while (numbers.size() < size) {
-            numbers.add(numbers.isEmpty() ? 1 : Collections.max(numbers) + 1);
-        }
+        var numbers = BoundsType.resized(list, size);
         Collections.shuffle(numbers, new Random(size));
         return Map.of(boundName, BoundsType.setting(numbers));
     }

@@ -11,7 +11,6 @@ import dev.ironwright.protocols.model.StepLimit;
 
 import java.io.Serializable;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,10 +40,7 @@ public record PortableInstance(
 
     public static PortableInstance of(Instance instance) {
         var model = instance.model();
-        var boundSettings = new LinkedHashMap<String, String>();
-        model.bounds()
-                .values(instance.bounds())
-                .forEach((name, value) -> boundSettings.put(name, BoundsType.setting(value)));
+        var boundSettings = BoundsType.settingsOf(instance.bounds());
         var nestedTypes = Model.parts(model.type()).collect(Collectors.toSet());
         var unnestedTypeNames =
                 Stream.concat(

@@ -8,9 +8,9 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -114,27 +114,17 @@ public record NearbyBounds(Instance baseInstance) {
     }
 
     private Map<String, String> adjustedSettings(Map<String, Integer> increments, int seed) {
-        var settings = new LinkedHashMap<String, String>();
-        boundValues()
-                .forEach((boundName, value) -> {
-                    var increment = increments.get(boundName);
-                    settings.put(
-                            boundName,
-                            BoundsType.setting(
-                                    increment == null
-                                            ? value
-                                            : adjustedValue(value, increment, seed)));
-                });
+        var settings = BoundsType.settingsOf(baseInstance.bounds());
+        increments.forEach((name, increment) -> {
+            var value = Objects.requireNonNull(boundValues().get(name));
+            settings.put(name, BoundsType.setting(adjustedValue(value, increment, seed)));
+        });
         return settings;
     }
 
     private static Object adjustedValue(Object value, int increment, int seed) {
         if (value instanceof List<?> list) {
-            var numbers = new ArrayList<Long>();
-            list.forEach(element -> numbers.add(((Number) element).longValue()));
-            while (numbers.size() < list.size() + increment) {
-                numbers.add(Collections.max(numbers) + 1);
-            }
+            var numbers = BoundsType.resized(list, list.size() + Math.max(0L, increment));
             Collections.shuffle(numbers, new SplittableRandom(seed));
             return numbers.subList(0, Math.max(1, list.size() + increment));
         }
