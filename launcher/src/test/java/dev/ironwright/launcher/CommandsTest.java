@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonElement;
 
 import dev.ironwright.launcher.cli.CommandDispatcher;
+import dev.ironwright.launcher.cli.common.ExitCode;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Tests usage errors and the commands that run no search.
 class CommandsTest {
@@ -92,6 +94,37 @@ class CommandsTest {
         assertTrue(run.out().startsWith("ironwright " + command), run.out());
         assertTrue(run.out().contains("Examples:"), run.out());
         assertEquals(run.out(), Run.of("help", command).out());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    check | --workers  | N is from 1 to 1024         | 1025
+                    check | --memory   | SIZE is from 256m to 65536g | 255m
+                    check | --memory   | SIZE is from 256m to 65536g | 65537g
+                    prove | --max-time | TIME is from 1ms to 8760h   | 8761h
+                    """)
+    void valueOutsideTheRangeInTheHelpIsRejected(
+            String command, String option, String range, String value) {
+        var description = CommandDispatcher.commandSpecOf(command).findOption(option).description();
+        assertTrue(String.join(" ", description).contains(range), range);
+        var run = Run.of(command, "lock", option, value);
+        assertEquals(151, run.exit());
+        assertTrue(run.err().contains(option), run.err());
+    }
+
+    @Test
+    void helpOfACommandGivesItsDefaultsAndExitCodes() {
+        var help = Run.of("states", "--help").out();
+        assertTrue(help.contains("(default: text)"), help);
+        assertTrue(help.matches("(?s).*Exit codes.*\\b78 +the search stopped.*Examples:.*"), help);
+        var codes = Stream.of(ExitCode.values()).map(it -> String.valueOf(it.number())).toList();
+        for (var name : CommandDispatcher.commandNames()) {
+            var listed = CommandDispatcher.commandSpecOf(name).usageMessage().exitCodeList();
+            assertTrue(codes.containsAll(listed.keySet()), name);
+        }
     }
 
     @Test

@@ -198,6 +198,13 @@ public final class CommandDispatcher {
     private static CommandSpec commandSpecOf(String commandName, Command command) {
         var commandSpec = command.commandSpec().name("ironwright " + commandName);
         commandSpec.usageMessage().width(100).synopsisHeading("").abbreviateSynopsis(true);
+        var exitCodes = CommandExitCodes.of(commandName);
+        if (!exitCodes.isEmpty()) {
+            commandSpec
+                    .usageMessage()
+                    .exitCodeListHeading("%nExit codes (./ironwright --help lists the others):%n")
+                    .exitCodeList(exitCodes);
+        }
         if (ClassPathOption.SUPPORTING_COMMANDS.contains(commandName)) {
             commandSpec.addOption(ClassPathOption.optionSpec());
         }

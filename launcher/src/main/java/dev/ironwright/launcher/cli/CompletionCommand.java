@@ -59,22 +59,19 @@ final class CompletionCommand implements Command {
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Prints a shell completion script for commands, options and models.",
-                        List.of(),
-                        List.of(
-                                "completion bash >"
-                                        + " ~/.local/share/bash-completion/completions/ironwright",
-                                "completion fish > ~/.config/fish/completions/ironwright.fish"))
-                .addPositional(
-                        PositionalParamSpec.builder()
-                                .index("0")
-                                .arity("1")
-                                .type(String.class)
-                                .paramLabel("bash|zsh|fish")
-                                .completionCandidates(SUPPORTED_SHELLS)
-                                .description(
-                                        "the shell; in zsh: source <(./ironwright completion zsh)")
-                                .build());
+                "Prints a shell completion script for commands, options and models.",
+                List.of(),
+                List.of(
+                        "completion bash > ~/.local/share/bash-completion/completions/ironwright",
+                        "completion fish > ~/.config/fish/completions/ironwright.fish"),
+                PositionalParamSpec.builder()
+                        .index("0")
+                        .arity("1")
+                        .type(String.class)
+                        .paramLabel("bash|zsh|fish")
+                        .completionCandidates(SUPPORTED_SHELLS)
+                        .description("the shell; in zsh: source <(./ironwright completion zsh)")
+                        .build());
     }
 
     @Override

@@ -23,16 +23,12 @@ final class ListCommand implements Command {
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Lists the built-in protocols with their bounds, claims, seeded bugs and"
-                                + " configurations.",
-                        List.of(OptionSpecs.formatOption()),
-                        List.of("list", "list --format json", "list src/main/java"))
-                .addPositional(
-                        OptionSpecs.positionalParameter(
-                                0,
-                                "0..1",
-                                "DIR",
-                                "lists the protocols in this source folder instead"));
+                "Lists the built-in protocols with their bounds, claims, seeded bugs and"
+                        + " configurations.",
+                List.of(OptionSpecs.formatOption()),
+                List.of("list", "list --format json", "list src/main/java"),
+                OptionSpecs.positionalParameter(
+                        0, "0..1", "DIR", "lists the protocols in this source folder instead"));
     }
 
     @Override

@@ -68,6 +68,12 @@ final class ManualCommand implements Command {
                 manPageLines.add(escapeTroff(String.join(" ", option.description())));
             }
         }
+        commandSpec
+                .usageMessage()
+                .exitCodeList()
+                .forEach((code, meaning) ->
+                        manPageLines.addAll(
+                                List.of(".TP", "Exit status " + code, escapeTroff(meaning))));
         var exampleLines =
                 Arrays.stream(commandSpec.usageMessage().footer()).filter(it -> it.startsWith(" "));
         manPageLines.addAll(List.of(".PP", ".nf"));

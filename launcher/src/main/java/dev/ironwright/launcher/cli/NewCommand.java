@@ -35,26 +35,22 @@ final class NewCommand implements Command {
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Writes a Maven project with a small protocol, a seeded bug and a test.",
-                        OptionSpecs.listOf(
-                                OptionSpecs.choiceOption(
-                                        "--template",
-                                        TEMPLATES,
-                                        "messages: hosts that send each other messages;",
-                                        "shared: threads that share variables;",
-                                        "paxos: agreement by a majority;",
-                                        "driver: handwritten servers, tested against a model;",
-                                        "service: your state machine, replicated by IronRSL")),
-                        List.of(
-                                "new my-protocol",
-                                "new my-counter --template shared",
-                                "new my-bank --template service"))
-                .addPositional(
-                        OptionSpecs.positionalParameter(
-                                0,
-                                "1",
-                                "NAME",
-                                "the project's folder, after which the protocol is named"));
+                "Writes a Maven project with a small protocol, a seeded bug and a test.",
+                OptionSpecs.listOf(
+                        OptionSpecs.choiceOption(
+                                "--template",
+                                TEMPLATES,
+                                "messages: hosts that send each other messages;",
+                                "shared: threads that share variables;",
+                                "paxos: agreement by a majority;",
+                                "driver: handwritten servers, tested against a model;",
+                                "service: your state machine, replicated by IronRSL")),
+                List.of(
+                        "new my-protocol",
+                        "new my-counter --template shared",
+                        "new my-bank --template service"),
+                OptionSpecs.positionalParameter(
+                        0, "1", "NAME", "the project's folder, after which the protocol is named"));
     }
 
     @Override

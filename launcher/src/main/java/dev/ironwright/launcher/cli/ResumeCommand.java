@@ -37,20 +37,19 @@ final class ResumeCommand implements Command {
     public CommandSpec commandSpec() {
         var options =
                 OptionSpecs.listOf(
-                        OptionSpecs.valueOption(
-                                "--memory", "SIZE", "overrides the saved memory limit"),
+                        OptionSpecs.memoryOption("overrides the saved memory limit"),
                         OptionSpecs.checkpointIntervalOption(),
                         OptionSpecs.workersOption(),
                         OptionSpecs.randomSearchOption(),
                         OptionSpecs.seedOption(),
-                        OptionSpecs.valueOption(
-                                "--max-depth", "N", "overrides the saved depth limit"),
-                        OptionSpecs.valueOption(
-                                "--max-states", "N", "overrides the saved state limit"),
-                        OptionSpecs.valueOption(
-                                "--max-time",
-                                "TIME",
-                                "time limit, counted from when the search resumes"),
+                        OptionSpecs.countOption(
+                                "--max-depth",
+                                Integer.MAX_VALUE,
+                                "overrides the saved depth limit"),
+                        OptionSpecs.countOption(
+                                "--max-states", Long.MAX_VALUE, "overrides the saved state limit"),
+                        OptionSpecs.timeOption(
+                                "--max-time", "time limit, counted from when the search resumes"),
                         OptionSpecs.expectOption(
                                 ExpectedVerdict.verdictLabels(), "overrides the saved expectation"),
                         AcceptedDoubts.option(),
@@ -60,16 +59,14 @@ final class ResumeCommand implements Command {
                         OptionSpecs.flagOption(
                                 "--coverage", "prints which actions and claims were exercised"));
         return OptionSpecs.commandSpec(
-                        SUMMARY,
-                        options,
-                        List.of(
-                                "check two-phase-commit --set resourceManagers=9 --checkpoint"
-                                        + " saved",
-                                "resume saved",
-                                "resume saved --memory 16g --workers 8"))
-                .addPositional(
-                        OptionSpecs.positionalParameter(
-                                0, "1", "DIR", "the folder given to check --checkpoint"));
+                SUMMARY,
+                options,
+                List.of(
+                        "check two-phase-commit --set resourceManagers=9 --checkpoint saved",
+                        "resume saved",
+                        "resume saved --memory 16g --workers 8"),
+                OptionSpecs.positionalParameter(
+                        0, "1", "DIR", "the folder given to check --checkpoint"));
     }
 
     @Override

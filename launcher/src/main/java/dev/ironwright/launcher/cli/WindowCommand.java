@@ -27,29 +27,24 @@ final class WindowCommand implements Command {
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Opens the workbench window. This is the default command.",
-                        OptionSpecs.listOf(
-                                OptionSpecs.flagOption(
-                                        HUNT_OPTION,
-                                        "exercise mode: hides counterexamples, so you"
-                                                + " find the bug yourself")),
-                        List.of(
-                                "window",
-                                "window MyProtocol.java",
-                                "window MyProtocol.java steps",
-                                "window paxos:forgets-vote --hunt"))
-                .addPositional(
-                        OptionSpecs.positionalParameter(
-                                0,
-                                "0..1",
-                                OptionSpecs.MODEL_LABEL,
-                                "a .java file, built-in protocol, trace or scenario to open"))
-                .addPositional(
-                        OptionSpecs.positionalParameter(
-                                1,
-                                "0..1",
-                                "DIR",
-                                "a folder of host logs to replay against the model"));
+                "Opens the workbench window. This is the default command.",
+                OptionSpecs.listOf(
+                        OptionSpecs.flagOption(
+                                HUNT_OPTION,
+                                "exercise mode: hides counterexamples, so you"
+                                        + " find the bug yourself")),
+                List.of(
+                        "window",
+                        "window MyProtocol.java",
+                        "window MyProtocol.java steps",
+                        "window paxos:forgets-vote --hunt"),
+                OptionSpecs.positionalParameter(
+                        0,
+                        "0..1",
+                        OptionSpecs.MODEL_LABEL,
+                        "a .java file, built-in protocol, trace or scenario to open"),
+                OptionSpecs.positionalParameter(
+                        1, "0..1", "DIR", "a folder of host logs to replay against the model"));
     }
 
     @Override

@@ -26,6 +26,11 @@ public final class CommandLineBuilder {
         return this;
     }
 
+    public CommandLineBuilder addArguments(List<String> values) {
+        arguments.addAll(values);
+        return this;
+    }
+
     /// Adds an option if it has a value.
     public CommandLineBuilder addOption(String name, Optional<?> value) {
         value.ifPresent(presentValue -> addArgument(name).addArgument(presentValue.toString()));

@@ -41,10 +41,10 @@ public final class SearchOptions {
     public static final String RANDOM_SEARCH_OPTION = "--random-search";
 
     /// More workers would only contend with each other.
-    private static final int MAX_WORKERS = 1024;
+    public static final int MAX_WORKERS = 1024;
 
     /// Each partition has three files per level, and sends a block to every other one.
-    private static final int MAX_PARTITIONS = 10_000;
+    public static final int MAX_PARTITIONS = 10_000;
 
     private static final List<String> ON_OFF_CHOICES = List.of("on", "off");
     private static final List<String> AUTO_ON_OFF_CHOICES = List.of("auto", "on", "off");

@@ -34,30 +34,25 @@ public final class EstimateCommand implements Command {
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Estimates the size of the state space, and suggests how to"
-                                + " reduce it.",
-                        OptionSpecs.listOf(
-                                OptionSpecs.setBoundOption(),
-                                OptionSpecs.networkOption(),
-                                OptionSpecs.workersOption(),
-                                OptionSpecs.valueOption(
-                                        "--max-time",
-                                        "TIME",
-                                        "time limit of the main search (default: 10s); with the",
-                                        "additional searches, the command takes up to 5 times as"
-                                                + " long"),
-                                OptionSpecs.flagOption(
-                                        "--apply",
-                                        "repeats the search with the best suggestion"
-                                                + " that can be",
-                                        "applied automatically, and shows how to make"
-                                                + " it permanent"),
-                                OptionSpecs.formatOption()),
-                        List.of(
-                                "estimate two-phase-commit --set resourceManagers=12",
-                                "estimate two-phase-commit --set resourceManagers=9 --apply",
-                                "estimate MyProtocol.java --max-time 60s --format json"))
-                .addPositional(OptionSpecs.modelParameter());
+                "Estimates the size of the state space, and suggests how to reduce it.",
+                OptionSpecs.listOf(
+                        OptionSpecs.setBoundOption(),
+                        OptionSpecs.networkOption(),
+                        OptionSpecs.workersOption(),
+                        OptionSpecs.timeOption(
+                                "--max-time",
+                                "time limit of the main search (default: 10s); with the",
+                                "additional searches, the command takes up to 5 times as long"),
+                        OptionSpecs.flagOption(
+                                "--apply",
+                                "repeats the search with the best suggestion that can be",
+                                "applied automatically, and shows how to make it permanent"),
+                        OptionSpecs.formatOption()),
+                List.of(
+                        "estimate two-phase-commit --set resourceManagers=12",
+                        "estimate two-phase-commit --set resourceManagers=9 --apply",
+                        "estimate MyProtocol.java --max-time 60s --format json"),
+                OptionSpecs.modelParameter());
     }
 
     @Override
@@ -123,12 +118,9 @@ public final class EstimateCommand implements Command {
     }
 
     private static String rerunCommand(ModelChoice modelChoice, ParsedOptions options) {
-        return new CommandLineBuilder("estimate")
-                .addArgument(modelChoice.modelName())
-                .addClassPath(modelChoice.classPath())
-                .addBoundSettings(modelChoice.boundSettings())
-                .addOption("--network", options.stringValue("--network"))
-                .addOption("--max-time", options.stringValue("--max-time"))
+        return modelChoice
+                .commandLine("estimate")
+                .addArguments(options.argumentsOf("--network", "--max-time"))
                 .toString();
     }
 

@@ -17,7 +17,6 @@ import dev.ironwright.operations.induct.InductionCheck;
 import dev.ironwright.operations.induct.InferenceCheck;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
-import dev.ironwright.reports.options.CommandLineBuilder;
 import dev.ironwright.reports.options.OptionException;
 import dev.ironwright.reports.text.LineWrapper;
 
@@ -141,15 +140,12 @@ record InductArguments(
             ModelChoice modelChoice,
             ParsedOptions options,
             List<String> invariantNames) {
-        return new CommandLineBuilder(commandName)
-                .addArgument(modelChoice.modelName())
-                .addClassPath(modelChoice.classPath())
-                .addBoundSettings(modelChoice.boundSettings())
+        return modelChoice
+                .commandLine(commandName)
                 .addRepeatedOption("--invariant", invariantNames)
-                .addRepeatedOption("--property", options.allValues("--property"))
-                .addOption("--network", options.stringValue("--network"))
-                .addOption("--max-time", options.stringValue("--max-time"))
-                .addOption("--max-states", options.stringValue("--max-states"))
+                .addArguments(
+                        options.argumentsOf(
+                                "--property", "--network", "--max-time", "--max-states"))
                 .toString();
     }
 

@@ -31,41 +31,38 @@ public final class InductCommand implements Command {
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Checks whether invariants are inductive: preserved by every"
-                                + " step from every type-correct state, reachable or not.",
-                        OptionSpecs.listOf(
-                                OptionSpecs.repeatableOption(
-                                        "--invariant",
-                                        "NAME",
-                                        "an invariant to include in the conjunction",
-                                        "(may be repeated; default: all invariants)"),
-                                OptionSpecs.repeatableOption(
-                                        "--property",
-                                        "NAME",
-                                        "a claim or refinement that the invariants must imply (may"
-                                                + " be repeated)"),
-                                OptionSpecs.setBoundOption(),
-                                OptionSpecs.networkOption(),
-                                OptionSpecs.valueOption(
-                                        "--max-time",
-                                        "TIME",
-                                        "time limit, such as 60s; unfinished checks"
-                                                + " remain undecided",
-                                        "(default: 10m)"),
-                                OptionSpecs.workersOption(),
-                                OptionSpecs.valueOption(
-                                        "--max-states",
-                                        "N",
-                                        "state limit for testing whether"
-                                                + " counterexamples are reachable",
-                                        "(default: 2000000)"),
-                                InductArguments.expectOption(),
-                                AcceptedDoubts.option(),
-                                OptionSpecs.formatOption()),
-                        List.of(
-                                "induct lock --invariant HolderIsLast --property MutualExclusion",
-                                "induct lock --set hosts=2 --format json"))
-                .addPositional(OptionSpecs.modelParameter());
+                "Checks whether invariants are inductive: preserved by every"
+                        + " step from every type-correct state, reachable or not.",
+                OptionSpecs.listOf(
+                        OptionSpecs.repeatableOption(
+                                "--invariant",
+                                "NAME",
+                                "an invariant to include in the conjunction",
+                                "(may be repeated; default: all invariants)"),
+                        OptionSpecs.repeatableOption(
+                                "--property",
+                                "NAME",
+                                "a claim or refinement that the invariants must imply (may"
+                                        + " be repeated)"),
+                        OptionSpecs.setBoundOption(),
+                        OptionSpecs.networkOption(),
+                        OptionSpecs.timeOption(
+                                "--max-time",
+                                "time limit, such as 60s; unfinished checks remain undecided",
+                                "(default: 10m)"),
+                        OptionSpecs.workersOption(),
+                        OptionSpecs.countOption(
+                                "--max-states",
+                                Long.MAX_VALUE,
+                                "state limit for testing whether counterexamples are reachable",
+                                "(default: 2000000)"),
+                        InductArguments.expectOption(),
+                        AcceptedDoubts.option(),
+                        OptionSpecs.formatOption()),
+                List.of(
+                        "induct lock --invariant HolderIsLast --property MutualExclusion",
+                        "induct lock --set hosts=2 --format json"),
+                OptionSpecs.modelParameter());
     }
 
     @Override

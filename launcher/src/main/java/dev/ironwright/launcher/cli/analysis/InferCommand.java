@@ -27,34 +27,30 @@ public final class InferCommand implements Command {
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Finds lemmas that make invariants inductive, and prints them as Java"
-                                + " records.",
-                        OptionSpecs.listOf(
-                                OptionSpecs.repeatableOption(
-                                        "--property",
-                                        "NAME",
-                                        "an invariant to make inductive; the others are ignored",
-                                        "(may be repeated; default: all invariants)"),
-                                OptionSpecs.setBoundOption(),
-                                OptionSpecs.networkOption(),
-                                OptionSpecs.valueOption(
-                                        "--max-time",
-                                        "TIME",
-                                        "time limit, such as 60s",
-                                        "(default: 10m)"),
-                                OptionSpecs.workersOption(),
-                                OptionSpecs.valueOption(
-                                        "--max-states",
-                                        "N",
-                                        "state limit of the search for a violation",
-                                        "(default: 2000000)"),
-                                InductArguments.expectOption(),
-                                AcceptedDoubts.option(),
-                                OptionSpecs.formatOption()),
-                        List.of(
-                                "infer lock --property MutualExclusion",
-                                "infer paxos-proof --set lastBallot=3 --property Agreement"))
-                .addPositional(OptionSpecs.modelParameter());
+                "Finds lemmas that make invariants inductive, and prints them as Java records.",
+                OptionSpecs.listOf(
+                        OptionSpecs.repeatableOption(
+                                "--property",
+                                "NAME",
+                                "an invariant to make inductive; the others are ignored",
+                                "(may be repeated; default: all invariants)"),
+                        OptionSpecs.setBoundOption(),
+                        OptionSpecs.networkOption(),
+                        OptionSpecs.timeOption(
+                                "--max-time", "time limit, such as 60s", "(default: 10m)"),
+                        OptionSpecs.workersOption(),
+                        OptionSpecs.countOption(
+                                "--max-states",
+                                Long.MAX_VALUE,
+                                "state limit of the search for a violation",
+                                "(default: 2000000)"),
+                        InductArguments.expectOption(),
+                        AcceptedDoubts.option(),
+                        OptionSpecs.formatOption()),
+                List.of(
+                        "infer lock --property MutualExclusion",
+                        "infer paxos-proof --set lastBallot=3 --property Agreement"),
+                OptionSpecs.modelParameter());
     }
 
     @Override

@@ -5,7 +5,6 @@ import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.operations.mutate.MutationTesting;
 import dev.ironwright.protocols.mutator.Kind;
-import dev.ironwright.reports.options.CommandLineBuilder;
 import dev.ironwright.reports.options.OptionException;
 
 import java.util.Set;
@@ -57,18 +56,14 @@ record MutateArguments(
     }
 
     private static String rerunCommand(ModelChoice modelChoice, ParsedOptions options) {
-        return new CommandLineBuilder("mutate")
-                .addArgument(modelChoice.modelName())
-                .addClassPath(modelChoice.classPath())
-                .addBoundSettings(modelChoice.boundSettings())
+        return modelChoice
+                .commandLine("mutate")
                 .addRepeatedOption("--property", modelChoice.selectedClaims())
                 .addOption("--network", options.stringValue("--network"))
                 .addOption("--deadlock", options.stringValue("--deadlock").filter("off"::equals))
-                .addRepeatedOption("--kind", options.allValues("--kind"))
-                .addOption("--limit", options.stringValue("--limit"))
-                .addOption("--workers", options.stringValue("--workers"))
-                .addOption("--budget", options.stringValue("--budget"))
-                .addOption("--max-states", options.stringValue("--max-states"))
+                .addArguments(
+                        options.argumentsOf(
+                                "--kind", "--limit", "--workers", "--budget", "--max-states"))
                 .toString();
     }
 }

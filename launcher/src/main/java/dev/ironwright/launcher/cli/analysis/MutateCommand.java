@@ -35,18 +35,16 @@ public final class MutateCommand implements Command {
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Mutation testing: makes small changes to a protocol and"
-                                + " reports which claims detect them.",
-                        Stream.concat(
-                                        optionSpecs().stream(),
-                                        MutantSaveOptions.optionSpecs().stream())
-                                .toList(),
-                        List.of(
-                                "mutate lock",
-                                "mutate paxos --kind quorum --set lastBallot=2",
-                                "mutate MyProtocol.java --budget 2s --format json",
-                                "mutate lock --save broken --for students.txt"))
-                .addPositional(OptionSpecs.modelParameter());
+                "Mutation testing: makes small changes to a protocol and"
+                        + " reports which claims detect them.",
+                Stream.concat(optionSpecs().stream(), MutantSaveOptions.optionSpecs().stream())
+                        .toList(),
+                List.of(
+                        "mutate lock",
+                        "mutate paxos --kind quorum --set lastBallot=2",
+                        "mutate MyProtocol.java --budget 2s --format json",
+                        "mutate lock --save broken --for students.txt"),
+                OptionSpecs.modelParameter());
     }
 
     private static List<OptionSpec> optionSpecs() {
@@ -59,15 +57,15 @@ public final class MutateCommand implements Command {
                         "--kind",
                         String.join("|", Kind.labels()),
                         "tries mutants of this kind only (may be repeated)"),
-                OptionSpecs.valueOption("--limit", "N", "tries the first N mutants only"),
+                OptionSpecs.countOption(
+                        "--limit", Integer.MAX_VALUE, "tries the first N mutants only"),
                 OptionSpecs.workersOption(),
-                OptionSpecs.valueOption(
+                OptionSpecs.timeOption(
                         "--budget",
-                        "TIME",
                         "time limit per mutant (default: 10s);",
                         "the original model gets ten times as long"),
-                OptionSpecs.valueOption(
-                        "--max-states", "N", "explores at most N states per mutant"),
+                OptionSpecs.countOption(
+                        "--max-states", Long.MAX_VALUE, "explores at most N states per mutant"),
                 AcceptedDoubts.option(),
                 OptionSpecs.formatOption());
     }

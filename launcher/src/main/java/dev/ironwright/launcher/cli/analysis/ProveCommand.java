@@ -29,7 +29,6 @@ import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.prover.ProofOutcome;
 import dev.ironwright.prover.ProofRequest;
-import dev.ironwright.reports.options.CommandLineBuilder;
 import dev.ironwright.reports.options.OptionException;
 import dev.ironwright.reports.text.DocumentTextRenderer;
 import dev.ironwright.reports.text.LineWrapper;
@@ -43,7 +42,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 
 /// The `prove` command, which proves claims for all values of a model's bounds.
 public final class ProveCommand implements Command {
@@ -51,55 +49,50 @@ public final class ProveCommand implements Command {
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Proves safety and liveness for any number of hosts and all values of the"
-                                + " bounds.",
-                        Values.concat(
-                                claimOptions(),
-                                List.of(
-                                        OptionSpecs.repeatableOption(
-                                                "--keep-maximum",
-                                                "NAME",
-                                                "assumes the @Range maximum of a bound",
-                                                "(may be repeated; default: no maximum is"
-                                                        + " assumed)"),
-                                        OptionSpecs.repeatableOption(
-                                                "--set",
-                                                "NAME=VALUE",
-                                                "restricts the proof to one value of a bound"),
-                                        OptionSpecs.networkOption(),
-                                        OptionSpecs.valueOption(
-                                                "--seed",
-                                                "N",
-                                                "the solver's random seed (default: 0)"),
-                                        OptionSpecs.valueOption(
-                                                "--max-time",
-                                                "TIME",
-                                                "time limit, such as 60s (default: 10m)"),
-                                        OptionSpecs.valueOption(
-                                                "--emit",
-                                                "DIR",
-                                                "writes the proof obligations as SMT-LIB files"),
-                                        OptionSpecs.expectOption(
-                                                ExpectedProofVerdict.VERDICT_LABELS,
-                                                "violated:NAME and not-inductive:NAME also name the"
-                                                        + " claim"),
-                                        AcceptedDoubts.option(),
-                                        OptionSpecs.flagOption(
-                                                "--details",
-                                                "prints the whole report of a large proof"),
-                                        OptionSpecs.flagOption(
-                                                ModelWatcher.OPTION,
-                                                "proves again whenever a source is saved"),
-                                        ProofPageFile.optionSpec(),
-                                        OutputFile.forceOption(),
-                                        OptionSpecs.formatOption())),
+                "Proves safety and liveness for any number of hosts and all values of the bounds.",
+                Values.concat(
+                        claimOptions(),
                         List.of(
-                                "prove lock",
-                                "prove MyProtocol.java --save-lemmas",
-                                "prove lock --liveness",
-                                "prove lock --infer --property MutualExclusion",
-                                "prove paxos-proof --property MajoritiesAgree --emit obligations"))
-                .addPositional(OptionSpecs.modelParameter());
+                                OptionSpecs.repeatableOption(
+                                        "--keep-maximum",
+                                        "NAME",
+                                        "assumes the @Range maximum of a bound",
+                                        "(may be repeated; default: no maximum is assumed)"),
+                                OptionSpecs.repeatableOption(
+                                        "--set",
+                                        "NAME=VALUE",
+                                        "restricts the proof to one value of a bound"),
+                                OptionSpecs.networkOption(),
+                                OptionSpecs.valueOption(
+                                        "--seed",
+                                        "N",
+                                        "the solver's random seed (default: 0)",
+                                        "(N is from 0 to " + Integer.MAX_VALUE + ")"),
+                                OptionSpecs.timeOption(
+                                        "--max-time", "time limit, such as 60s (default: 10m)"),
+                                OptionSpecs.valueOption(
+                                        "--emit",
+                                        "DIR",
+                                        "writes the proof obligations as SMT-LIB files"),
+                                OptionSpecs.expectOption(
+                                        ExpectedProofVerdict.VERDICT_LABELS,
+                                        "violated:NAME and not-inductive:NAME also name the claim"),
+                                AcceptedDoubts.option(),
+                                OptionSpecs.flagOption(
+                                        "--details", "prints the whole report of a large proof"),
+                                OptionSpecs.flagOption(
+                                        ModelWatcher.OPTION,
+                                        "proves again whenever a source is saved"),
+                                ProofPageFile.optionSpec(),
+                                OutputFile.forceOption(),
+                                OptionSpecs.formatOption())),
+                List.of(
+                        "prove lock",
+                        "prove MyProtocol.java --save-lemmas",
+                        "prove lock --liveness",
+                        "prove lock --infer --property MutualExclusion",
+                        "prove paxos-proof --property MajoritiesAgree --emit obligations"),
+                OptionSpecs.modelParameter());
     }
 
     private static List<OptionSpec> claimOptions() {
@@ -302,20 +295,19 @@ public final class ProveCommand implements Command {
 
     private static void printHeader(
             ModelChoice modelChoice, ParsedOptions options, Console console) {
-        var rerunCommand =
-                new CommandLineBuilder("prove")
-                        .addArgument(modelChoice.modelName())
-                        .addClassPath(modelChoice.classPath())
-                        .addBoundSettings(modelChoice.boundSettings());
-        Stream.of("--liveness", "--infer", "--assume-lemmas", "--no-lemma-search")
-                .filter(options::hasOption)
-                .forEach(rerunCommand::addArgument);
-        for (var option : List.of("--property", "--keep-maximum", AcceptedDoubts.OPTION)) {
-            rerunCommand.addRepeatedOption(option, options.allValues(option));
-        }
-        for (var option : List.of("--network", "--seed", "--max-time")) {
-            rerunCommand.addOption(option, options.stringValue(option));
-        }
+        var repeatedOptions =
+                options.argumentsOf(
+                        "--liveness",
+                        "--infer",
+                        "--assume-lemmas",
+                        "--no-lemma-search",
+                        "--property",
+                        "--keep-maximum",
+                        AcceptedDoubts.OPTION,
+                        "--network",
+                        "--seed",
+                        "--max-time");
+        var rerunCommand = modelChoice.commandLine("prove").addArguments(repeatedOptions);
         var style = console.outStyle();
         console.print(
                 List.of(

@@ -31,7 +31,6 @@ import dev.ironwright.operations.simulate.SimulationRequest;
 import dev.ironwright.operations.simulate.SimulationResult;
 import dev.ironwright.reports.ExpectedVerdict;
 import dev.ironwright.reports.document.SourceWarnings;
-import dev.ironwright.reports.options.CommandLineBuilder;
 import dev.ironwright.reports.options.OptionException;
 import dev.ironwright.reports.text.DocumentTextRenderer;
 
@@ -56,59 +55,56 @@ public final class SimulateCommand implements Command {
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Searches for deep bugs and stalls with random walks, which restart from"
-                                + " rare situations. It can miss bugs.",
-                        OptionSpecs.listOf(
-                                OptionSpecs.valueOption(
-                                        "--seed", "N", "random seed, to reproduce an earlier run"),
-                                OptionSpecs.valueOption(
-                                        "--max-time",
-                                        "TIME",
-                                        "time limit, such as 500ms, 60s, 5m or 1h"),
-                                OptionSpecs.valueOption(
-                                        "--max-steps",
-                                        "N",
-                                        "work limit; with --seed, it reproduces a run",
-                                        "(without any limit: a million steps, within 30s)"),
-                                OptionSpecs.valueOption(
-                                        "--walks",
-                                        "N",
-                                        "instead of --max-steps: N walks from the initial states,",
-                                        "on one thread, without restarts and without looking for"
-                                                + " stalls;",
-                                        "add --guided off for uniform walks"),
-                                OptionSpecs.valueOption(
-                                        "--max-depth",
-                                        "N",
-                                        "maximum number of states per execution",
-                                        "(default: 100, and 400 with restarts)"),
-                                OptionSpecs.choiceOption(
-                                        "--guided",
-                                        List.of("on", "off"),
-                                        "on: prefers rare situations and steps;",
-                                        "off: chooses steps uniformly, without restarts"),
-                                OptionSpecs.workersOption(),
-                                OptionSpecs.valueOption(
-                                        "--memory",
-                                        "SIZE",
-                                        "memory limit for the process, such as 1g"),
-                                OptionSpecs.startStateOption(),
-                                OptionSpecs.setBoundOption(),
-                                OptionSpecs.propertyOption(),
-                                OptionSpecs.lemmasOption(),
-                                OptionSpecs.networkOption(),
-                                OptionSpecs.deadlockOption(),
-                                expectOption(),
-                                OptionSpecs.reportFormatOption(),
-                                OptionSpecs.traceFileOption(),
-                                OptionSpecs.scenarioFileOption(
-                                        "writes the walk as a scenario to edit"),
-                                OutputFile.forceOption()),
-                        List.of(
-                                "simulate two-phase-commit --set resourceManagers=20",
-                                "simulate vr-state-transfer:truncates-early --max-time 2m",
-                                "simulate paxos --seed 7 --max-steps 100000"))
-                .addPositional(OptionSpecs.modelParameter());
+                "Searches for deep bugs and stalls with random walks, which restart from"
+                        + " rare situations. It can miss bugs.",
+                OptionSpecs.listOf(
+                        OptionSpecs.valueOption(
+                                "--seed",
+                                "N",
+                                "random seed, to reproduce an earlier run (default: a new one)"),
+                        OptionSpecs.timeOption(
+                                "--max-time", "time limit, such as 500ms, 60s, 5m or 1h"),
+                        OptionSpecs.countOption(
+                                "--max-steps",
+                                Long.MAX_VALUE,
+                                "work limit; with --seed, it reproduces a run",
+                                "(without any limit: a million steps, within 30s)"),
+                        OptionSpecs.countOption(
+                                "--walks",
+                                Integer.MAX_VALUE,
+                                "instead of --max-steps: N walks from the initial states,",
+                                "on one thread, without restarts and without looking for stalls;",
+                                "add --guided off for uniform walks"),
+                        OptionSpecs.countOption(
+                                "--max-depth",
+                                Integer.MAX_VALUE,
+                                "maximum number of states per execution",
+                                "(default: 100, and 400 with restarts)"),
+                        OptionSpecs.choiceOption(
+                                "--guided",
+                                List.of("on", "off"),
+                                "on: prefers rare situations and steps;",
+                                "off: chooses steps uniformly, without restarts"),
+                        OptionSpecs.workersOption(),
+                        OptionSpecs.memoryOption(
+                                "memory limit for the process (default, without --walks: 1g per"
+                                        + " worker)"),
+                        OptionSpecs.startStateOption(),
+                        OptionSpecs.setBoundOption(),
+                        OptionSpecs.propertyOption(),
+                        OptionSpecs.lemmasOption(),
+                        OptionSpecs.networkOption(),
+                        OptionSpecs.deadlockOption(),
+                        expectOption(),
+                        OptionSpecs.reportFormatOption(),
+                        OptionSpecs.traceFileOption(),
+                        OptionSpecs.scenarioFileOption("writes the walk as a scenario to edit"),
+                        OutputFile.forceOption()),
+                List.of(
+                        "simulate two-phase-commit --set resourceManagers=20",
+                        "simulate vr-state-transfer:truncates-early --max-time 2m",
+                        "simulate paxos --seed 7 --max-steps 100000"),
+                OptionSpecs.modelParameter());
     }
 
     private static OptionSpec expectOption() {
@@ -249,13 +245,10 @@ public final class SimulateCommand implements Command {
     }
 
     private static String rerunCommand(ModelChoice modelChoice, long seed, ParsedOptions options) {
-        return new CommandLineBuilder("simulate")
-                .addArgument(modelChoice.modelName())
-                .addClassPath(modelChoice.classPath())
-                .addBoundSettings(modelChoice.boundSettings())
+        return modelChoice
+                .commandLine("simulate")
                 .addRepeatedOption("--property", modelChoice.selectedClaims())
-                .addFlag("--lemmas", options.hasOption("--lemmas"))
-                .addOption("--network", options.stringValue("--network"))
+                .addArguments(options.argumentsOf("--lemmas", "--network"))
                 .addOption("--seed", Optional.of(seed))
                 .addOptions(simulationValues(options))
                 .addOption("--from", options.stringValue("--from"))

@@ -41,43 +41,37 @@ public final class StatesCommand implements Command {
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Shows a host's reachable states and transitions as a state machine.",
-                        OptionSpecs.listOf(
-                                OptionSpecs.setBoundOption(),
-                                OptionSpecs.networkOption(),
-                                OptionSpecs.valueOption(
-                                        "--host",
-                                        "NAME",
-                                        "a host (server0), all hosts of a role"
-                                                + " (server), or system",
-                                        "(default: the first role)"),
-                                OptionSpecs.valueOption(
-                                        "--fields",
-                                        "NAME,…",
-                                        "merges states that agree on these fields",
-                                        "(default: fields that make a small graph)"),
-                                OptionSpecs.valueOption(
-                                        SAVE_AS_OPTION,
-                                        "FILE",
-                                        "exports the diagram as an image (.svg, .png,"
-                                                + " .pdf), Mermaid (.mmd) or PlantUML (.puml)"),
-                                OutputFile.forceOption(),
-                                OptionSpecs.workersOption(),
-                                OptionSpecs.valueOption(
-                                        "--max-depth", "N", "limits the search depth to N"),
-                                OptionSpecs.valueOption(
-                                        "--max-states", "N", "stops after N distinct states"),
-                                OptionSpecs.valueOption(
-                                        "--max-time",
-                                        "TIME",
-                                        "time limit, such as 500ms, 60s, 5m or 1h"),
-                                OptionSpecs.formatOption()),
-                        List.of(
-                                "states two-phase-commit --host transactionManager",
-                                "states raft --fields part --save-as raft.svg",
-                                "states lock --host system --save-as lock.svg",
-                                "states MyProtocol.java --save-as mine.mmd"))
-                .addPositional(OptionSpecs.modelParameter());
+                "Shows a host's reachable states and transitions as a state machine.",
+                OptionSpecs.listOf(
+                        OptionSpecs.setBoundOption(),
+                        OptionSpecs.networkOption(),
+                        OptionSpecs.valueOption(
+                                "--host",
+                                "NAME",
+                                "a host (server0), all hosts of a role (server), or system",
+                                "(default: the first role)"),
+                        OptionSpecs.valueOption(
+                                "--fields",
+                                "NAME,…",
+                                "merges states that agree on these fields",
+                                "(default: fields that make a small graph)"),
+                        OptionSpecs.valueOption(
+                                SAVE_AS_OPTION,
+                                "FILE",
+                                "exports the diagram as an image (.svg, .png,"
+                                        + " .pdf), Mermaid (.mmd) or PlantUML (.puml)"),
+                        OutputFile.forceOption(),
+                        OptionSpecs.workersOption(),
+                        OptionSpecs.maxDepthOption(),
+                        OptionSpecs.maxStatesOption(),
+                        OptionSpecs.maxTimeOption(),
+                        OptionSpecs.formatOption()),
+                List.of(
+                        "states two-phase-commit --host transactionManager",
+                        "states raft --fields part --save-as raft.svg",
+                        "states lock --host system --save-as lock.svg",
+                        "states MyProtocol.java --save-as mine.mmd"),
+                OptionSpecs.modelParameter());
     }
 
     @Override

@@ -14,7 +14,6 @@ import dev.ironwright.launcher.cli.trace.TraceDestination;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.reports.ExpectedVerdict;
-import dev.ironwright.reports.options.CommandLineBuilder;
 import dev.ironwright.reports.options.SearchOptions;
 
 import java.nio.file.Files;
@@ -169,10 +168,8 @@ public record CheckArguments(
 
     private static String rerunCommand(
             String command, ModelChoice modelChoice, ParsedOptions options) {
-        return new CommandLineBuilder(command)
-                .addArgument(modelChoice.modelName())
-                .addClassPath(modelChoice.classPath())
-                .addBoundSettings(modelChoice.boundSettings())
+        return modelChoice
+                .commandLine(command)
                 .addRepeatedOption("--property", modelChoice.selectedClaims())
                 .addFlag("--lemmas", options.hasOption("--lemmas"))
                 .addOptions(options.searchOptions().withoutCheckpoint().nonDefaultOptions())

@@ -68,11 +68,9 @@ public final class CheckCommand implements Command {
                         OptionSpecs.randomSearchOption(),
                         OptionSpecs.seedOption(),
                         OptionSpecs.workersOption(),
-                        OptionSpecs.valueOption("--max-depth", "N", "limits the search depth to N"),
-                        OptionSpecs.valueOption(
-                                "--max-states", "N", "stops after N distinct states"),
-                        OptionSpecs.valueOption(
-                                "--max-time", "TIME", "time limit, such as 500ms, 60s, 5m or 1h"),
+                        OptionSpecs.maxDepthOption(),
+                        OptionSpecs.maxStatesOption(),
+                        OptionSpecs.maxTimeOption(),
                         OptionSpecs.expectOption(
                                 ExpectedVerdict.verdictLabels(),
                                 "violated:NAME also specifies the claim"),
@@ -97,8 +95,9 @@ public final class CheckCommand implements Command {
                         List.of(
                                 "check two-phase-commit --set resourceManagers=5",
                                 "check paxos:forgets-vote --expect violated --trace bug.itf.json",
-                                "check MyProtocol.java --max-time 60s --format json"));
-        return CheckHelp.grouped(command.addPositional(OptionSpecs.modelParameter()));
+                                "check MyProtocol.java --max-time 60s --format json"),
+                        OptionSpecs.modelParameter());
+        return CheckHelp.grouped(command);
     }
 
     private static OptionSpec partialOrderOption() {

@@ -34,13 +34,10 @@ public final class LivenessCommand implements Command {
                         OptionSpecs.randomSearchOption(),
                         OptionSpecs.seedOption(),
                         OptionSpecs.workersOption(),
-                        OptionSpecs.valueOption(
-                                "--memory", "SIZE", "memory limit for the process, such as 4g"),
-                        OptionSpecs.valueOption("--max-depth", "N", "limits the search depth to N"),
-                        OptionSpecs.valueOption(
-                                "--max-states", "N", "stops after N distinct states"),
-                        OptionSpecs.valueOption(
-                                "--max-time", "TIME", "time limit, such as 500ms, 60s, 5m or 1h"),
+                        OptionSpecs.searchMemoryOption(),
+                        OptionSpecs.maxDepthOption(),
+                        OptionSpecs.maxStatesOption(),
+                        OptionSpecs.maxTimeOption(),
                         OptionSpecs.expectOption(
                                 ExpectedVerdict.verdictLabels(),
                                 "liveness:NAME also specifies the claim"),
@@ -56,14 +53,13 @@ public final class LivenessCommand implements Command {
                                 "writes the steps to a stall or loop as a scenario"),
                         OutputFile.forceOption());
         return OptionSpecs.commandSpec(
-                        "Checks liveness claims under the model's fairness assumptions.",
-                        options,
-                        List.of(
-                                "liveness philosophers --set"
-                                        + " rightHanded=true --set fair=STRONG",
-                                "liveness peterson --set fair=true --property NobodyStarves",
-                                "liveness lock --at trace.itf.json:3"))
-                .addPositional(OptionSpecs.modelParameter());
+                "Checks liveness claims under the model's fairness assumptions.",
+                options,
+                List.of(
+                        "liveness philosophers --set rightHanded=true --set fair=STRONG",
+                        "liveness peterson --set fair=true --property NobodyStarves",
+                        "liveness lock --at trace.itf.json:3"),
+                OptionSpecs.modelParameter());
     }
 
     @Override

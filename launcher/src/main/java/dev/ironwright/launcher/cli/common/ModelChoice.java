@@ -21,6 +21,7 @@ import dev.ironwright.reports.ModelDescriptions;
 import dev.ironwright.reports.TraceTree;
 import dev.ironwright.reports.itf.ItfWriter;
 import dev.ironwright.reports.itf.TraceOrigin;
+import dev.ironwright.reports.options.CommandLineBuilder;
 import dev.ironwright.reports.options.SearchOptions;
 
 import java.nio.file.Path;
@@ -163,6 +164,14 @@ public record ModelChoice(
                 networkOverride.or(scenario::network),
                 classPath,
                 optimizes);
+    }
+
+    /// Starts a command line for this model and its bounds.
+    public CommandLineBuilder commandLine(String command) {
+        return new CommandLineBuilder(command)
+                .addArgument(modelName)
+                .addClassPath(classPath)
+                .addBoundSettings(boundSettings);
     }
 
     /// Loads the model. A seeded bug supplies its own bounds, unless they are overridden.

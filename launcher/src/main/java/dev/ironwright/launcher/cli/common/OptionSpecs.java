@@ -1,5 +1,7 @@
 package dev.ironwright.launcher.cli.common;
 
+import com.google.common.collect.ObjectArrays;
+
 import dev.ironwright.explorer.Order;
 import dev.ironwright.reports.options.SearchOptions;
 
@@ -38,8 +40,36 @@ public final class OptionSpecs {
                 .build();
     }
 
+    /// An option that takes a duration, in the syntax of [ParsedOptions#durationValue].
+    public static OptionSpec timeOption(String name, String... description) {
+        return valueOption(
+                name, "TIME", withLine(description, "TIME is from 1ms to 8760h, in ms, s, m or h"));
+    }
+
+    public static OptionSpec memoryOption(String... description) {
+        return valueOption(
+                "--memory", "SIZE", withLine(description, "SIZE is from 256m to 65536g"));
+    }
+
+    /// An option that takes a number from 1 to `max`.
+    public static OptionSpec countOption(String name, long max, String... description) {
+        var range = max == Long.MAX_VALUE ? "N is at least 1" : "N is from 1 to " + max;
+        return valueOption(name, "N", withLine(description, range));
+    }
+
+    private static String[] withLine(String[] description, String line) {
+        return ObjectArrays.concat(description, "(" + line + ")");
+    }
+
     /// An option with one of a few values; the first is the default.
     public static OptionSpec choiceOption(
+            String name, List<String> allowedValues, String... description) {
+        return optionalChoiceOption(
+                name, allowedValues, withLine(description, "default: " + allowedValues.getFirst()));
+    }
+
+    /// An option with one of a few values, none of which is the default.
+    public static OptionSpec optionalChoiceOption(
             String name, List<String> allowedValues, String... description) {
         return OptionSpec.builder(name)
                 .arity("1")
@@ -56,7 +86,7 @@ public final class OptionSpecs {
         lines.add("exits with status 0 if this is the verdict, otherwise 19;");
         lines.add("one of " + String.join(", ", verdicts) + ";");
         lines.addAll(List.of(details));
-        return choiceOption("--expect", verdicts, lines.toArray(String[]::new)).toBuilder()
+        return optionalChoiceOption("--expect", verdicts, lines.toArray(String[]::new)).toBuilder()
                 .paramLabel("VERDICT")
                 .build();
     }
@@ -90,7 +120,7 @@ public final class OptionSpecs {
     }
 
     public static OptionSpec networkOption() {
-        return choiceOption(
+        return optionalChoiceOption(
                 "--network",
                 ParsedOptions.networkLabels(),
                 "overrides the protocol's network model");
@@ -146,18 +176,41 @@ public final class OptionSpecs {
     }
 
     public static OptionSpec workersOption() {
-        return valueOption("--workers", "N", "number of search threads (default: one per CPU)");
+        return countOption(
+                "--workers",
+                SearchOptions.MAX_WORKERS,
+                "number of search threads (default: one per CPU)");
+    }
+
+    public static OptionSpec maxDepthOption() {
+        return countOption(
+                "--max-depth",
+                Integer.MAX_VALUE,
+                "limits the search depth to N (default: no limit)");
+    }
+
+    public static OptionSpec maxStatesOption() {
+        return countOption(
+                "--max-states",
+                Long.MAX_VALUE,
+                "stops after N distinct states (default: no limit)");
+    }
+
+    public static OptionSpec maxTimeOption() {
+        return timeOption("--max-time", "time limit, such as 60s (default: no limit)");
+    }
+
+    public static OptionSpec searchMemoryOption() {
+        return memoryOption(
+                "memory limit for the process, such as 512m or 4g",
+                "(default: three quarters of the machine's memory)");
     }
 
     /// Appends the options for state storage.
     public static List<OptionSpec> withStorageOptions(List<OptionSpec> options) {
         var storageOptions =
                 List.of(
-                        valueOption(
-                                "--memory",
-                                "SIZE",
-                                "memory limit for the process, such as 512m or 4g",
-                                "(default: three quarters of the machine's memory)"),
+                        searchMemoryOption(),
                         flagOption(
                                 "--exact",
                                 "compares whole states instead of fingerprints;",
@@ -180,12 +233,14 @@ public final class OptionSpecs {
     }
 
     public static OptionSpec partitionsOption() {
-        return valueOption(
-                "--partitions", "N", "partitions of a cluster search (default: two per core)");
+        return countOption(
+                "--partitions",
+                SearchOptions.MAX_PARTITIONS,
+                "partitions of a cluster search (default: two per core)");
     }
 
     public static OptionSpec checkpointIntervalOption() {
-        return valueOption("--every", "TIME", "interval between checkpoints (default: 5m)");
+        return timeOption("--every", "interval between checkpoints (default: 5m)");
     }
 
     public static OptionSpec scenarioFileOption(String... description) {
@@ -222,10 +277,14 @@ public final class OptionSpecs {
     }
 
     public static CommandSpec commandSpec(
-            String summary, List<OptionSpec> options, List<String> examples) {
+            String summary,
+            List<OptionSpec> options,
+            List<String> examples,
+            PositionalParamSpec... parameters) {
         var commandSpec = CommandSpec.create();
         commandSpec.usageMessage().description(summary).sortOptions(false);
         options.forEach(commandSpec::addOption);
+        Stream.of(parameters).forEach(commandSpec::addPositional);
         commandSpec.usageMessage().footer(examplesFooter(examples));
         return commandSpec;
     }

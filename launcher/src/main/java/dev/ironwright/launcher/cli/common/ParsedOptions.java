@@ -12,6 +12,7 @@ import dev.ironwright.reports.options.SearchOptions;
 import picocli.CommandLine.ParseResult;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,6 +55,18 @@ public final class ParsedOptions {
     public List<String> commandLine() {
         var commandName = parseResult.commandSpec().name().replaceFirst(".* ", "");
         return Values.prepend(commandName, originalArguments());
+    }
+
+    /// Returns the arguments that repeat these options, in this order, as far as they were given.
+    public List<String> argumentsOf(String... options) {
+        var given = valuesByOption();
+        var arguments = new ArrayList<String>();
+        for (var option : Values.filter(List.of(options), given::containsKey)) {
+            var values = given.getOrDefault(option, List.of());
+            arguments.addAll(values.isEmpty() ? List.of(option) : List.of());
+            values.forEach(value -> arguments.addAll(List.of(option, value)));
+        }
+        return arguments;
     }
 
     public boolean hasOption(String option) {

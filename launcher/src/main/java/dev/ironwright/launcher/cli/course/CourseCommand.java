@@ -32,41 +32,36 @@ public final class CourseCommand implements Command {
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Copies the included course, or packages a lab for students.",
-                        OptionSpecs.listOf(
-                                OptionSpecs.valueOption(
-                                        OUTPUT_OPTION,
-                                        "FILE.zip",
-                                        "the output file (default: LAB.zip in the"
-                                                + " current folder)"),
-                                OptionSpecs.valueOption(
-                                        PROGRAM_OPTION,
-                                        "ARCHIVE",
-                                        "bundles Ironwright for offline use: a .tar.gz"
-                                                + " or .zip",
-                                        "built by ./ironwright package"),
-                                OutputFile.forceOption()),
-                        List.of(
-                                "course copy teaching",
-                                "course pack course/lock",
-                                "course pack course/lock --to lock.zip --force",
-                                "course pack course/lock --program"
-                                        + " ironwright-0.5.0-linux-amd64.tar.gz"))
-                .addPositional(
-                        OptionSpecs.positionalParameter(
-                                0,
-                                "1",
-                                "copy|pack",
-                                "copy: writes the course and the manual to FOLDER;",
-                                "pack: archives lab.md, the handout without its solutions,",
-                                "and the public levels"))
-                .addPositional(
-                        OptionSpecs.positionalParameter(
-                                1,
-                                "1",
-                                "FOLDER",
-                                "copy: the destination;",
-                                "pack: a lab, with lab.json, lab.md and handout/"));
+                "Copies the included course, or packages a lab for students.",
+                OptionSpecs.listOf(
+                        OptionSpecs.valueOption(
+                                OUTPUT_OPTION,
+                                "FILE.zip",
+                                "the output file (default: LAB.zip in the current folder)"),
+                        OptionSpecs.valueOption(
+                                PROGRAM_OPTION,
+                                "ARCHIVE",
+                                "bundles Ironwright for offline use: a .tar.gz or .zip",
+                                "built by ./ironwright package"),
+                        OutputFile.forceOption()),
+                List.of(
+                        "course copy teaching",
+                        "course pack course/lock",
+                        "course pack course/lock --to lock.zip --force",
+                        "course pack course/lock --program ironwright-0.5.0-linux-amd64.tar.gz"),
+                OptionSpecs.positionalParameter(
+                        0,
+                        "1",
+                        "copy|pack",
+                        "copy: writes the course and the manual to FOLDER;",
+                        "pack: archives lab.md, the handout without its solutions,",
+                        "and the public levels"),
+                OptionSpecs.positionalParameter(
+                        1,
+                        "1",
+                        "FOLDER",
+                        "copy: the destination;",
+                        "pack: a lab, with lab.json, lab.md and handout/"));
     }
 
     @Override

@@ -54,43 +54,37 @@ public final class GradeCommand implements Command {
                                 "FOLDER",
                                 "grades every submission in a folder or zip archive,",
                                 "such as a Canvas or Moodle export"),
-                        OptionSpecs.valueOption(
+                        OptionSpecs.timeOption(
                                 "--max-time",
-                                "TIME",
                                 "time limit per submission, such as 60s (default: 2m)"),
-                        OptionSpecs.valueOption(
+                        OptionSpecs.countOption(
                                 "--time-factor",
-                                "N",
+                                MAX_TIME_FACTOR,
                                 "multiplies --max-time and the time limits of all levels,",
                                 "for a slow machine (default: 1)"),
-                        OptionSpecs.valueOption(
-                                "--memory", "SIZE", "memory limit per submission (default: 1g)"),
+                        OptionSpecs.memoryOption("memory limit per submission (default: 1g)"),
                         OptionSpecs.formatOption());
         return OptionSpecs.commandSpec(
-                        "Grades student submissions for a lab.",
-                        Stream.concat(
-                                        gradingOptions.stream(),
-                                        GradeOutputFiles.optionSpecs().stream())
-                                .toList(),
-                        List.of(
-                                "grade course/lock course/lock/handout",
-                                "grade course/lock HandOver.java --format json",
-                                "grade course/lock --all submissions --csv points.csv",
-                                "grade course/lock --all submissions.zip --csv points.csv"))
-                .addPositional(
-                        OptionSpecs.positionalParameter(
-                                0,
-                                "1",
-                                "LAB",
-                                "a folder with lab.json, an unpacked student archive, or a",
-                                "lab of the included course, such as course/lock"))
-                .addPositional(
-                        OptionSpecs.positionalParameter(
-                                1,
-                                "0..1",
-                                "SUBMISSION",
-                                "a folder or zip archive with the submitted files, or the",
-                                "file itself if the lab requires only one"));
+                "Grades student submissions for a lab.",
+                Stream.concat(gradingOptions.stream(), GradeOutputFiles.optionSpecs().stream())
+                        .toList(),
+                List.of(
+                        "grade course/lock course/lock/handout",
+                        "grade course/lock HandOver.java --format json",
+                        "grade course/lock --all submissions --csv points.csv",
+                        "grade course/lock --all submissions.zip --csv points.csv"),
+                OptionSpecs.positionalParameter(
+                        0,
+                        "1",
+                        "LAB",
+                        "a folder with lab.json, an unpacked student archive, or a",
+                        "lab of the included course, such as course/lock"),
+                OptionSpecs.positionalParameter(
+                        1,
+                        "0..1",
+                        "SUBMISSION",
+                        "a folder or zip archive with the submitted files, or the",
+                        "file itself if the lab requires only one"));
     }
 
     @Override

@@ -40,26 +40,23 @@ public final class ClusterCommand implements Command {
                                         + it.description())
                         .toArray(String[]::new);
         return OptionSpecs.commandSpec(
-                        "Operates a running cluster: requests, status, benchmarks, backups and"
-                                + " members.",
-                        options,
-                        List.of(
-                                "cluster iron-rsl status --config cluster.conf",
-                                "cluster raft-service request put x 1",
-                                "cluster iron-kv backup monday.backup",
-                                "cluster iron-rsl replace replica2"))
-                .addPositional(OptionSpecs.modelParameter())
-                .addPositional(
-                        OptionSpecs.positionalParameter(1, "1", "COMMAND", commandDescriptions))
-                .addPositional(
-                        PositionalParamSpec.builder()
-                                .index("2..*")
-                                .arity("0..*")
-                                .type(List.class)
-                                .auxiliaryTypes(String.class)
-                                .paramLabel("ARGUMENT")
-                                .description("the command's arguments")
-                                .build());
+                "Operates a running cluster: requests, status, benchmarks, backups and members.",
+                options,
+                List.of(
+                        "cluster iron-rsl status --config cluster.conf",
+                        "cluster raft-service request put x 1",
+                        "cluster iron-kv backup monday.backup",
+                        "cluster iron-rsl replace replica2"),
+                OptionSpecs.modelParameter(),
+                OptionSpecs.positionalParameter(1, "1", "COMMAND", commandDescriptions),
+                PositionalParamSpec.builder()
+                        .index("2..*")
+                        .arity("0..*")
+                        .type(List.class)
+                        .auxiliaryTypes(String.class)
+                        .paramLabel("ARGUMENT")
+                        .description("the command's arguments")
+                        .build());
     }
 
     @Override

@@ -56,21 +56,16 @@ public final class ConformCommand implements Command {
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Validates the logs of running hosts against their model, and"
-                                + " checks its claims.",
-                        optionSpecs(),
-                        List.of(
-                                "conform steps",
-                                "conform steps MyProtocol.java --trace wrong.itf.json"))
-                .addPositional(
-                        OptionSpecs.positionalParameter(
-                                0, "1", "DIR", "the folder that contains each host's log"))
-                .addPositional(
-                        OptionSpecs.positionalParameter(
-                                1,
-                                "0..1",
-                                OptionSpecs.MODEL_LABEL,
-                                "the model (default: the one named in the logs)"));
+                "Validates the logs of running hosts against their model, and checks its claims.",
+                optionSpecs(),
+                List.of("conform steps", "conform steps MyProtocol.java --trace wrong.itf.json"),
+                OptionSpecs.positionalParameter(
+                        0, "1", "DIR", "the folder that contains each host's log"),
+                OptionSpecs.positionalParameter(
+                        1,
+                        "0..1",
+                        OptionSpecs.MODEL_LABEL,
+                        "the model (default: the one named in the logs)"));
     }
 
     private static List<OptionSpec> optionSpecs() {

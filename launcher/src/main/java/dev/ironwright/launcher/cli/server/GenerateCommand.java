@@ -41,7 +41,6 @@ import picocli.CommandLine.Model.OptionSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
 /// The `generate` command, which generates an implementation, proves it and tests it.
@@ -53,14 +52,14 @@ public final class GenerateCommand implements Command {
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Generates an implementation and proves its hosts equal to the model.",
-                        optionSpecs(),
-                        List.of(
-                                "generate lock --out lock-service",
-                                "generate lock --out lock-service --require proved",
-                                "generate MyProtocol.java --out build/mine --max-states 100000",
-                                "generate iron-rsl --out rsl --keep --walks 100"))
-                .addPositional(OptionSpecs.modelParameter());
+                "Generates an implementation and proves its hosts equal to the model.",
+                optionSpecs(),
+                List.of(
+                        "generate lock --out lock-service",
+                        "generate lock --out lock-service --require proved",
+                        "generate MyProtocol.java --out build/mine --max-states 100000",
+                        "generate iron-rsl --out rsl --keep --walks 100"),
+                OptionSpecs.modelParameter());
     }
 
     private static List<OptionSpec> optionSpecs() {
@@ -86,12 +85,13 @@ public final class GenerateCommand implements Command {
                         List.of("breadth-first", "symbolic"),
                         "the search that finds the transitions to test"),
                 OptionSpecs.workersOption(),
-                OptionSpecs.valueOption("--max-depth", "N", "limits the search depth to N"),
-                OptionSpecs.valueOption("--max-states", "N", "explores N states at most"),
-                OptionSpecs.valueOption(
-                        "--max-time", "TIME", "limits the search time, such as 60s or 5m"),
-                OptionSpecs.valueOption(
-                        "--walks", "N", "also tests N random walks with production parameters"),
+                OptionSpecs.maxDepthOption(),
+                OptionSpecs.maxStatesOption(),
+                OptionSpecs.maxTimeOption(),
+                OptionSpecs.countOption(
+                        "--walks",
+                        Integer.MAX_VALUE,
+                        "also tests N random walks with production parameters"),
                 OptionSpecs.flagOption(
                         "--prove",
                         "also attempts to prove the safety claims, as prove does; --set then fixes"
@@ -104,7 +104,7 @@ public final class GenerateCommand implements Command {
                         "--keep-maximum",
                         "NAME",
                         "with --prove: assumes the @Range maximum of a bound"),
-                OptionSpecs.choiceOption(
+                OptionSpecs.optionalChoiceOption(
                         "--require",
                         REQUIREMENTS,
                         "writes nothing and exits with status 19 unless the claims",
@@ -271,26 +271,27 @@ public final class GenerateCommand implements Command {
         return new CommandLineBuilder("generate")
                 .addArgument(modelChoice.modelName())
                 .addClassPath(modelChoice.classPath())
-                .addOption("--out", options.stringValue("--out"))
-                .addOption("--package", options.stringValue("--package"))
-                .addOption("--coordinates", options.stringValue("--coordinates"))
-                .addFlag("--no-simulation", options.hasOption("--no-simulation"))
+                .addArguments(
+                        options.argumentsOf(
+                                "--out", "--package", "--coordinates", "--no-simulation"))
                 .addBoundSettings(modelChoice.boundSettings())
-                .addOption("--network", options.stringValue("--network"))
-                .addOptions(options.hasOption("--keep") ? Map.of("--keep", "") : Map.of())
-                .addOption("--search", options.stringValue("--search"))
-                .addOption("--max-depth", options.stringValue("--max-depth"))
-                .addOption("--max-states", options.stringValue("--max-states"))
-                .addOption("--max-time", options.stringValue("--max-time"))
-                .addOption("--walks", options.stringValue("--walks"))
-                .addFlag("--prove", options.hasOption("--prove"))
-                .addFlag("--no-lemma-search", options.hasOption("--no-lemma-search"))
-                .addFlag("--liveness", options.hasOption("--liveness"))
-                .addRepeatedOption("--keep-maximum", options.allValues("--keep-maximum"))
-                .addOption("--require", options.stringValue("--require"))
-                .addFlag("--require-code-proof", options.hasOption("--require-code-proof"))
-                .addOption("--expect", options.stringValue("--expect"))
-                .addRepeatedOption(AcceptedDoubts.OPTION, options.allValues(AcceptedDoubts.OPTION))
+                .addArguments(
+                        options.argumentsOf(
+                                "--network",
+                                "--keep",
+                                "--search",
+                                "--max-depth",
+                                "--max-states",
+                                "--max-time",
+                                "--walks",
+                                "--prove",
+                                "--no-lemma-search",
+                                "--liveness",
+                                "--keep-maximum",
+                                "--require",
+                                "--require-code-proof",
+                                "--expect",
+                                AcceptedDoubts.OPTION))
                 .toString();
     }
 }

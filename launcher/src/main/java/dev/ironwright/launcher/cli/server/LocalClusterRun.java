@@ -46,7 +46,7 @@ record LocalClusterRun(
         GeneratedServers generatedServers,
         Console console) {
 
-    private static final int MAX_SERVERS = 32;
+    static final int MAX_SERVERS = 32;
     static final String APPLICATION_PARAMETER = "application";
 
     /// Returns the constant of a model's `Application` enum that `--app` selects.

@@ -43,44 +43,41 @@ public final class RunCommand implements Command {
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Runs a protocol's generated servers: a local cluster with a"
-                                + " client, or one server of a distributed cluster.",
-                        optionSpecs(),
-                        List.of(
-                                "run iron-rsl --local 3",
-                                "run iron-rsl --local 3 --app MyStateMachine.java --request hello",
-                                "run two-phase-commit",
-                                "run iron-rsl --local 3 --bench 10s --clients 16 --format json",
-                                "run iron-rsl --replica 0 --config cluster.conf"))
-                .addPositional(OptionSpecs.modelParameter());
+                "Runs a protocol's generated servers: a local cluster with a"
+                        + " client, or one server of a distributed cluster.",
+                optionSpecs(),
+                List.of(
+                        "run iron-rsl --local 3",
+                        "run iron-rsl --local 3 --app MyStateMachine.java --request hello",
+                        "run two-phase-commit",
+                        "run iron-rsl --local 3 --bench 10s --clients 16 --format json",
+                        "run iron-rsl --replica 0 --config cluster.conf"),
+                OptionSpecs.modelParameter());
     }
 
     private static List<OptionSpec> optionSpecs() {
         return OptionSpecs.listOf(
-                OptionSpecs.valueOption(
+                OptionSpecs.countOption(
                         "--local",
-                        "N",
+                        LocalClusterRun.MAX_SERVERS,
                         "starts N servers of the first role (default: as many as"
                                 + " the model has)"),
-                OptionSpecs.valueOption(
-                        "--for", "TIME", "stops after this time, such as 60s, 5m or 1h"),
+                OptionSpecs.timeOption("--for", "stops after this time, such as 60s, 5m or 1h"),
                 OptionSpecs.flagOption(
                         "--in-memory",
                         "disables persistence; by default, a server writes its state"
                                 + " to disk before responding"),
                 OptionSpecs.valueOption(
                         "--request", "TEXT", "the request that the client repeats (default: 1=1)"),
-                OptionSpecs.valueOption(
-                        "--bench",
-                        "TIME",
-                        "measures throughput and latency under full load for this time"),
-                OptionSpecs.valueOption(
+                OptionSpecs.timeOption(
+                        "--bench", "measures throughput and latency under full load for this time"),
+                OptionSpecs.countOption(
                         "--clients",
-                        "N",
+                        ServerBenchmark.MAX_CLIENTS,
                         "with --bench: number of requests in flight (default: 1)"),
-                OptionSpecs.valueOption(
+                OptionSpecs.countOption(
                         "--value-size",
-                        "N",
+                        ServerBenchmark.MAX_VALUE_LENGTH,
                         "with --bench: writes values of N characters to random keys"),
                 OptionSpecs.formatOption(),
                 OptionSpecs.valueOption(

@@ -21,8 +21,8 @@ import java.util.concurrent.TimeoutException;
 /// Measures server throughput and latency for `run --bench`.
 record ServerBenchmark(Benchmark.Load benchmarkLoad, Workload workload, OutputFormat format) {
 
-    private static final int MAX_CLIENTS = 1024;
-    private static final int MAX_VALUE_LENGTH = 1 << 16;
+    static final int MAX_CLIENTS = 1024;
+    static final int MAX_VALUE_LENGTH = 1 << 16;
     private static final int CLIENTS_PER_CONNECTION = 64;
     private static final int KEY_COUNT = 1000;
     private static final Duration WARM_UP_TIME = Duration.ofSeconds(30);

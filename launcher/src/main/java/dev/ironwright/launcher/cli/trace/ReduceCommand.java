@@ -48,40 +48,35 @@ public final class ReduceCommand implements Command {
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Reorders a log of sends and receives into equivalent atomic"
-                                + " host steps, or reports the two events that prevent it.",
-                        OptionSpecs.listOf(
-                                OptionSpecs.setBoundOption(),
-                                OptionSpecs.networkOption(),
-                                OptionSpecs.valueOption(
-                                        "--seed",
-                                        "N",
-                                        "random seed for interleaving a trace's events"
-                                                + " (default: 1)"),
-                                OptionSpecs.valueOption(
-                                        "--events",
-                                        "FILE.jsonl",
-                                        "writes the event log derived from the trace"),
-                                OptionSpecs.expectOption(
-                                        List.of(REDUCED_VERDICT, REJECTED_VERDICT),
-                                        "refused:RULE also specifies the violated rule"),
-                                OutputFile.forceOption(),
-                                OptionSpecs.formatOption()),
-                        List.of(
-                                "reduce bug.itf.json --seed 7 --events bug.jsonl",
-                                "reduce bug.jsonl"))
-                .addPositional(
-                        OptionSpecs.positionalParameter(
-                                0,
-                                "1",
-                                "FILE",
-                                "a trace from check --trace, or a log with one event per line"))
-                .addPositional(
-                        OptionSpecs.positionalParameter(
-                                1,
-                                "0..1",
-                                OptionSpecs.MODEL_LABEL,
-                                "the model (default: the one named in the trace)"));
+                "Reorders a log of sends and receives into equivalent atomic"
+                        + " host steps, or reports the two events that prevent it.",
+                OptionSpecs.listOf(
+                        OptionSpecs.setBoundOption(),
+                        OptionSpecs.networkOption(),
+                        OptionSpecs.valueOption(
+                                "--seed",
+                                "N",
+                                "random seed for interleaving a trace's events (default: 1)"),
+                        OptionSpecs.valueOption(
+                                "--events",
+                                "FILE.jsonl",
+                                "writes the event log derived from the trace"),
+                        OptionSpecs.expectOption(
+                                List.of(REDUCED_VERDICT, REJECTED_VERDICT),
+                                "refused:RULE also specifies the violated rule"),
+                        OutputFile.forceOption(),
+                        OptionSpecs.formatOption()),
+                List.of("reduce bug.itf.json --seed 7 --events bug.jsonl", "reduce bug.jsonl"),
+                OptionSpecs.positionalParameter(
+                        0,
+                        "1",
+                        "FILE",
+                        "a trace from check --trace, or a log with one event per line"),
+                OptionSpecs.positionalParameter(
+                        1,
+                        "0..1",
+                        OptionSpecs.MODEL_LABEL,
+                        "the model (default: the one named in the trace)"));
     }
 
     @Override

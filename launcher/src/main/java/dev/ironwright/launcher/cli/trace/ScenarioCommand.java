@@ -53,11 +53,12 @@ public final class ScenarioCommand implements Command {
                     OptionSpecs.setBoundOption(),
                     OptionSpecs.networkOption(),
                     OptionSpecs.workersOption(),
-                    OptionSpecs.valueOption(
-                            "--max-depth", "N", "limits the continuation to fewer than N steps"),
-                    OptionSpecs.valueOption("--max-states", "N", "stops after N distinct states"),
-                    OptionSpecs.valueOption(
-                            "--max-time", "TIME", "time limit, such as 500ms, 60s, 5m or 1h"),
+                    OptionSpecs.countOption(
+                            "--max-depth",
+                            Integer.MAX_VALUE,
+                            "limits the continuation to fewer than N steps"),
+                    OptionSpecs.maxStatesOption(),
+                    OptionSpecs.maxTimeOption(),
                     OptionSpecs.formatOption(),
                     OptionSpecs.scenarioFileOption(
                             "writes the scenario and its continuation to a file"),
@@ -73,23 +74,21 @@ public final class ScenarioCommand implements Command {
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Replays a scenario (a scripted execution), or lists the"
-                                + " built-in scenarios.",
-                        OPTIONS,
-                        List.of(
-                                "scenario",
-                                "scenario duelling-proposers",
-                                "scenario my.scenario --save-as my.svg",
-                                "scenario my.scenario --goal ValueIsLearned",
-                                "scenario paxos --until "
-                                        + Shell.current().quote("acceptor0.promised == 2")))
-                .addPositional(
-                        OptionSpecs.positionalParameter(
-                                0,
-                                "0..1",
-                                OptionSpecs.SCENARIO_LABEL,
-                                "a built-in scenario, a .scenario file, or a model to"
-                                        + " start from its initial state"));
+                "Replays a scenario (a scripted execution), or lists the built-in scenarios.",
+                OPTIONS,
+                List.of(
+                        "scenario",
+                        "scenario duelling-proposers",
+                        "scenario my.scenario --save-as my.svg",
+                        "scenario my.scenario --goal ValueIsLearned",
+                        "scenario paxos --until "
+                                + Shell.current().quote("acceptor0.promised == 2")),
+                OptionSpecs.positionalParameter(
+                        0,
+                        "0..1",
+                        OptionSpecs.SCENARIO_LABEL,
+                        "a built-in scenario, a .scenario file, or a model to"
+                                + " start from its initial state"));
     }
 
     @Override

@@ -41,38 +41,35 @@ public final class TraceCommand implements Command {
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Prints a saved trace and checks that the model allows each"
-                                + " of its steps.",
-                        OptionSpecs.listOf(
-                                OptionSpecs.setBoundOption(),
-                                OptionSpecs.networkOption(),
-                                OptionSpecs.flagOption(
-                                        "--no-replay",
-                                        "prints the trace without checking it against a model"),
-                                OptionSpecs.valueOption(
-                                        GROUP_BY_OPTION,
-                                        "FIELD",
-                                        "groups the printed overview by this field, or by none"),
-                                TraceExport.saveAsOption(),
-                                TraceExport.hideOption(),
-                                TraceExport.pictureOption(),
-                                TraceExport.historyOption(),
-                                OutputFile.forceOption()),
-                        List.of(
-                                "trace bug.itf.json",
-                                "trace bug.itf.json paxos",
-                                "trace bug.itf.json --save-as bug.html",
-                                "trace bug.itf.json --picture 4 --save-as state4.svg",
-                                "trace bug.itf.json MyProtocol.java --set acceptors=3"))
-                .addPositional(
-                        OptionSpecs.positionalParameter(
-                                0, "1", "FILE.itf.json", "a trace that check --trace wrote"))
-                .addPositional(
-                        OptionSpecs.positionalParameter(
-                                1,
-                                "0..1",
-                                OptionSpecs.MODEL_LABEL,
-                                "the model (default: the one named in the trace)"));
+                "Prints a saved trace and checks that the model allows each of its steps.",
+                OptionSpecs.listOf(
+                        OptionSpecs.setBoundOption(),
+                        OptionSpecs.networkOption(),
+                        OptionSpecs.flagOption(
+                                "--no-replay",
+                                "prints the trace without checking it against a model"),
+                        OptionSpecs.valueOption(
+                                GROUP_BY_OPTION,
+                                "FIELD",
+                                "groups the printed overview by this field, or by none"),
+                        TraceExport.saveAsOption(),
+                        TraceExport.hideOption(),
+                        TraceExport.pictureOption(),
+                        TraceExport.historyOption(),
+                        OutputFile.forceOption()),
+                List.of(
+                        "trace bug.itf.json",
+                        "trace bug.itf.json paxos",
+                        "trace bug.itf.json --save-as bug.html",
+                        "trace bug.itf.json --picture 4 --save-as state4.svg",
+                        "trace bug.itf.json MyProtocol.java --set acceptors=3"),
+                OptionSpecs.positionalParameter(
+                        0, "1", "FILE.itf.json", "a trace that check --trace wrote"),
+                OptionSpecs.positionalParameter(
+                        1,
+                        "0..1",
+                        OptionSpecs.MODEL_LABEL,
+                        "the model (default: the one named in the trace)"));
     }
 
     @Override
