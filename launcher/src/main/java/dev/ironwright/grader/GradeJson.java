@@ -12,7 +12,17 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// The output of `grade --format json` for one submission. Whatever is not graded has null points.
+/// The output of `grade --format json` for one submission.
+///
+/// @param submission This is the name of the submission.
+/// @param studentId This is the student's id in the export of the class, if it has one.
+/// @param late This is true if the submission is marked as late.
+/// @param points The submission earned these points. The value is null if a level is not
+///     graded.
+/// @param maxPoints This is the maximum number of points.
+/// @param seconds Grading took this number of seconds.
+/// @param levels Each element gives the result of one level.
+/// @param files Each element shows how one submitted file was treated.
 public record GradeJson(
         String submission,
         String studentId,
@@ -24,6 +34,11 @@ public record GradeJson(
         List<FileStatus> files) {
 
     /// The output of `grade --all --format json`.
+    ///
+    /// @param title This is the title of the lab.
+    /// @param maxPoints This is the maximum number of points.
+    /// @param submissions Each element is the result of one submission.
+    /// @param unassigned These files belong to no submission.
     public record ClassResults(
             String title,
             @SerializedName("of") int maxPoints,
@@ -46,6 +61,21 @@ public record GradeJson(
             @SerializedName("max_score") int maxScore,
             String output) {}
 
+    /// The result of one level.
+    ///
+    /// @param name This is the name of the level.
+    /// @param points The level earned these points. The value is null if the level is not
+    ///     graded.
+    /// @param maxPoints This is the level's maximum number of points.
+    /// @param hidden This is true if the level uses hidden claims.
+    /// @param verdict The verdict is one of `check`, or else `passed`, `partly` or `failed`
+    ///     for an exercise with scenarios or claims. It is `refused` for a missing file, a
+    ///     compile error or a forbidden construct, and `ended` if time or memory ran out.
+    /// @param message This sentence states the result.
+    /// @param hint This is advice for the student, which may be empty.
+    /// @param detail These lines show the counterexample or the compiler's errors. There are
+    ///     none for hidden claims.
+    /// @param timedOut This is true if a time limit ended the level.
     record LevelResult(
             String name,
             @Nullable Integer points,
@@ -57,6 +87,11 @@ public record GradeJson(
             List<String> detail,
             boolean timedOut) {}
 
+    /// The treatment of one submitted file.
+    ///
+    /// @param path This is the path of the file.
+    /// @param status The file was `graded`, `rejected` or `ignored`.
+    /// @param note This text explains the status.
     record FileStatus(String path, String status, String note) {}
 
     public static GradeJson of(Grade grade) {

@@ -7,7 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// An element of `boundedBy`: an active constraint or clock bound.
+/// A constraint or clock bound that limits the search.
+///
+/// @param kind The kind is `constraint`, `step-constraint` or `last-tick`.
+/// @param name This is the name of the constraint or bound.
+/// @param assumption If the model declares the bound to be an assumption, this is its reason.
 record BoundJson(String kind, String name, @Nullable String assumption) {
 
     static List<BoundJson> of(Instance instance) {

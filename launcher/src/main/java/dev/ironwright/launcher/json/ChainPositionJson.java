@@ -16,14 +16,32 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /// The output of `liveness --at TRACE --format json`.
+///
+/// @param model This is the name of the model, as it was given on the command line.
+/// @param bounds The keys are the model's bounds, and each has its typed value.
+/// @param chains There is one element for each tuple of each chain.
 public record ChainPositionJson(String model, JsonObject bounds, List<ChainBindingJson> chains) {
 
+    /// The progress of a trace through one chain.
+    ///
+    /// @param claim This is the name of the chain.
+    /// @param tuple These are the components of the chain, by name.
+    /// @param links These are the names of the chain's links, in order.
+    /// @param states There is one element for each requested state of the trace.
     record ChainBindingJson(
             String claim,
             Map<String, JsonElement> tuple,
             List<String> links,
             List<StatePositionJson> states) {}
 
+    /// The position of a state in a chain.
+    ///
+    /// @param state This is the number of the state in the trace.
+    /// @param position The state is `outside` the chain, is in a `link`, or has `reached` the
+    ///     conclusion.
+    /// @param link If the state is in a link, this is the link's number, counted from 1.
+    /// @param name If the state is in a link, this is the link's name.
+    /// @param waitsFor If the state is in a link, this is the step that must make progress.
     record StatePositionJson(
             int state,
             @SerializedName("where") String position,
@@ -31,6 +49,12 @@ public record ChainPositionJson(String model, JsonObject bounds, List<ChainBindi
             @Nullable String name,
             @Nullable HelpfulStepJson waitsFor) {}
 
+    /// The step for which a link waits.
+    ///
+    /// @param step This text names the action and its host.
+    /// @param fairness This fairness condition covers the step. It is null if none does.
+    /// @param enabled This is true if the step is enabled in the state.
+    /// @param reasons These are the reasons why the step is disabled.
     record HelpfulStepJson(
             String step, @Nullable String fairness, boolean enabled, List<String> reasons) {}
 

@@ -16,6 +16,23 @@ import java.util.List;
 import java.util.Optional;
 
 /// The output of `check --format json`, and of any command that fails before it has a result.
+///
+/// @param doubts These are the known reasons why a successful verdict may be false. The key is
+///     absent if the check did not start.
+/// @param obstacles Each element explains why a goal was not reached.
+/// @param boundedBy These constraints and clock bounds limited the search.
+/// @param violations With `--keep-going`, this lists every violation.
+/// @param undecided These liveness claims and goals were left undecided, because the check
+///     ended early or was symbolic.
+/// @param diagramNodes After a symbolic search, this is the size of its decision diagram.
+/// @param symbolicTrial This is null unless a trial recommends symbolic search.
+/// @param slowPaths These are the causes of a slow search. The key is present only if the
+///     report names any.
+/// @param error This describes the error. The key is present only if the verdict is `error`.
+/// @param errors This lists every compilation or modelling error. The key is present only if
+///     the model is invalid.
+/// @param coverage This shows which actions and claims were exercised. It requires
+///     `--coverage`.
 public record CheckJson(
         SearchJson search,
         Optional<List<DoubtJson>> doubts,
@@ -30,8 +47,10 @@ public record CheckJson(
         @Nullable SymbolicTrialJson symbolicTrial,
         Optional<List<SlowPathJson>> slowPaths,
         Optional<ErrorJson> error,
-        Optional<List<? extends Record>> errors,
+        Optional<List<? extends ListedError>> errors,
         Optional<CoverageJson> coverage) {
+
+    sealed interface ListedError permits ErrorJson, ErrorJson.CompilerError {}
 
     /// The traces of a check, in the Informal Trace Format.
     ///
@@ -98,7 +117,9 @@ public record CheckJson(
     }
 
     private static CheckJson ofUnstartedCheck(
-            Optional<String> modelName, ErrorJson error, Optional<List<? extends Record>> errors) {
+            Optional<String> modelName,
+            ErrorJson error,
+            Optional<List<? extends ListedError>> errors) {
         return new CheckJson(
                 SearchJson.ofUnstartedSearch(modelName),
                 /* doubts= */ Optional.empty(),

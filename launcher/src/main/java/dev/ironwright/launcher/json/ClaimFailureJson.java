@@ -14,24 +14,53 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// An element of `failures`: a claim that is violated at the end of a counterexample, with its
-/// failing tuples and an explanation for each.
+/// A claim that is violated at the end of a counterexample.
+///
+/// @param property This is the name of the claim.
+/// @param count The claim is false for this number of tuples.
+/// @param tuples This lists up to 100 of those tuples.
 record ClaimFailureJson(String property, long count, List<FailingBinding> tuples) {
 
-    record FailingBinding(
-            Map<String, JsonElement> tuple, Optional<Json.InlinedSection> explanation) {}
+    /// A tuple for which a claim is false. The kind of claim determines which keys explain it.
+    ///
+    /// @param tuple These are the components for which the claim is false, by name. Hosts
+    ///     appear as their names, and bounds and ghost variables are omitted.
+    record FailingBinding(Map<String, JsonElement> tuple, Optional<Explanation> explanation) {}
 
-    record SubconditionResults(List<SubconditionResult> parts) implements Json.InlinedSection {}
+    sealed interface Explanation extends Json.InlinedSection {}
 
+    /// @param parts If the claim has named parts, these are their results.
+    record SubconditionResults(List<SubconditionResult> parts) implements Explanation {}
+
+    /// One named part of a claim.
+    ///
+    /// @param name This is the name of the part.
+    /// @param result The result is `true`, `false`, `says-nothing` if the part's premise is
+    ///     false, or `not-asked` if the part depends on an earlier one that is false.
     record SubconditionResult(String name, @SerializedName("answer") String result) {}
 
-    record WrongWitness(Optional<JsonElement> chosen, JsonElement witness)
-            implements Json.InlinedSection {}
+    /// @param chosen If the claim is existential, this is the value that it selected.
+    /// @param witness This value satisfies the existential claim, but was not selected.
+    record WrongWitness(Optional<JsonElement> chosen, JsonElement witness) implements Explanation {}
 
-    record NoWitness(Optional<JsonElement> chosen, int candidates) implements Json.InlinedSection {}
+    /// @param chosen If the claim is existential, this is the value that it selected.
+    /// @param candidates If no value satisfies the existential claim, this many were tried.
+    record NoWitness(Optional<JsonElement> chosen, int candidates) implements Explanation {}
 
-    record NotLinearizable(ClientHistory history) implements Json.InlinedSection {}
+    /// @param history If the claim is about linearizability, this is the history that violates
+    ///     it.
+    record NotLinearizable(ClientHistory history) implements Explanation {}
 
+    /// A history that is not linearizable.
+    ///
+    /// @param clients This is the number of clients.
+    /// @param events These are the invocations and responses, in an order that fits the
+    ///     history.
+    /// @param explained The longest linearizable prefix has this number of events.
+    /// @param order These operations are a linearization of that prefix.
+    /// @param state This is the state of the specification after that linearization.
+    /// @param possible The linearizations of the prefix allow these results for the next
+    ///     response.
     record ClientHistory(
             int clients,
             List<ClientOperation> events,
@@ -40,7 +69,11 @@ record ClaimFailureJson(String property, long count, List<FailingBinding> tuples
             JsonElement state,
             List<JsonElement> possible) {}
 
-    /// @param result empty for the event that invokes the operation
+    /// An invocation, or a completed operation.
+    ///
+    /// @param client This is the index of the client.
+    /// @param call This is the operation that the client invoked.
+    /// @param result This is the operation's result. The key is absent from an invocation.
     record ClientOperation(int client, JsonElement call, Optional<JsonElement> result) {}
 
     static ClaimFailureJson of(BrokenClaim claim, Instance instance) {
@@ -59,7 +92,7 @@ record ClaimFailureJson(String property, long count, List<FailingBinding> tuples
                 Optional.ofNullable(explanationJson(failingBinding.why())));
     }
 
-    private static Json.@Nullable InlinedSection explanationJson(Why failureReason) {
+    private static @Nullable Explanation explanationJson(Why failureReason) {
         return switch (failureReason) {
             case Why.Plainly() -> null;
             case Why.ByParts(var subconditions) ->

@@ -16,7 +16,30 @@ import java.util.Optional;
 
 /// The output of `conform --format json`.
 ///
-/// @param sampledClaims always empty, because every step is checked
+/// @param model This is the name of the model.
+/// @param bounds The keys are the model's bounds, and each has its typed value.
+/// @param verdict The verdict is `agrees`, `differs`, `violated` or `inconclusive`.
+/// @param hosts This is the number of hosts in the replay.
+/// @param steps The model accepted this number of logged steps.
+/// @param statesChecked The claims were checked in this number of states.
+/// @param slowClaims These claims were given up, because they exceeded `--claim-limit`.
+/// @param notCompared At least one line of the logs left each of these parts undetermined.
+/// @param skippedClaims The keys are the claims that were not checked completely, and the
+///     values are the reasons.
+/// @param sampledClaims This list is always empty, because every step is checked.
+/// @param unloggedHosts These hosts have no log. The clients of a service are not listed.
+/// @param guessed This is true if the search chose among several steps that fit a line.
+/// @param skewMillis The execution contradicts the times in partial logs by at most this
+///     number of milliseconds.
+/// @param candidates These are the candidates for a rejected step, each with the reason why it
+///     fails.
+/// @param reason If the verdict is `inconclusive`, this is the reason.
+/// @param location The mismatch or violation is at this file and line.
+/// @param mismatch This text describes how the log differs from the model.
+/// @param property This is the violated claim. It is also set if the violation is unconfirmed.
+/// @param trace These steps lead to the mismatch or violation. They are in the Informal Trace
+///     Format.
+/// @param doubts These are the known reasons why a successful result may be false.
 public record ConformanceJson(
         String model,
         JsonObject bounds,

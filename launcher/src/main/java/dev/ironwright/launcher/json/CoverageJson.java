@@ -10,15 +10,46 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The `coverage` entry of a check's output: the counts for each action and claim.
+/// How often the search exercised each action and claim. The numbers of evaluations can vary
+/// between runs.
+///
+/// @param actions Each element counts the transitions of one action.
+/// @param claims Each element counts the evaluations of one claim.
+/// @param totality Each element shows whether one action has an outcome for every input.
 record CoverageJson(
         List<ActionCounts> actions, List<ClaimCounts> claims, List<ActionTotality> totality) {
 
+    /// The transitions of one action.
+    ///
+    /// @param action This is the name of the action.
+    /// @param enabled The action generated this number of transitions.
+    /// @param newStates This number of them reached a new state. It is null in a symbolic
+    ///     search.
+    /// @param skipped The keys are the reasons why the action was disabled, and the values
+    ///     count them.
     record ActionCounts(
             String action, long enabled, @Nullable Long newStates, Map<String, Long> skipped) {}
 
+    /// The evaluations of one claim.
+    ///
+    /// @param claim This is the name of the claim.
+    /// @param tuples The claim was evaluated for this number of tuples. If it is 0, the claim
+    ///     is vacuous.
+    /// @param premises For each implication, this counts how often its premise was true.
     record ClaimCounts(String claim, long tuples, Map<String, Long> premises) {}
 
+    /// The outcomes of one action for the inputs that the search reached.
+    ///
+    /// @param action This is the name of the action.
+    /// @param total This is true if the action never threw an exception or hung.
+    /// @param cells The action was evaluated for this number of inputs.
+    /// @param moves This number of inputs produced a transition.
+    /// @param stutters This number of inputs changed nothing.
+    /// @param skips The keys are the reasons why the action was disabled, and the values count
+    ///     the inputs.
+    /// @param order This text describes the order in which the action receives and sends.
+    /// @param reducible This is true if that order allows the action to count as one atomic
+    ///     step.
     record ActionTotality(
             String action,
             boolean total,

@@ -5,9 +5,12 @@ import dev.ironwright.explorer.Doubt;
 import java.util.List;
 import java.util.Set;
 
-/// An element of `doubts`.
+/// A known reason why a successful result may be false.
 ///
-/// @param accepted whether `--accept` names its kind
+/// @param kind This is the kind of the doubt, as `--accept` names it.
+/// @param claims The doubt concerns these claims.
+/// @param text This text states the doubt and how to settle it.
+/// @param accepted This is true if `--accept` names the doubt's kind.
 public record DoubtJson(String kind, List<String> claims, String text, boolean accepted) {
 
     /// The verdict that replaces a success while a doubt is not accepted.

@@ -9,15 +9,26 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Optional;
 
-/// The `error` entry of the output. Unknown values are null.
+/// An error of the model or of the command. Unknown values are null.
+///
+/// @param kind The kind is `refused` for invalid input, `interrupted`, `time`, `system`,
+///     `does-not-compile`, or a kind of modelling error, such as `step-threw`.
+/// @param message This text states the problem.
+/// @param action The error occurred in this action.
+/// @param state This text shows the state in which the error occurred.
+/// @param usualCause This text gives the usual cause of such an error, or its remedy.
 record ErrorJson(
         String kind,
         String message,
         SourceLocation location,
         @Nullable String action,
         @Nullable String state,
-        @Nullable String usualCause) {
+        @Nullable String usualCause)
+        implements CheckJson.ListedError {
 
+    /// @param file This is the source file, or null if it is unknown.
+    /// @param line This is the line, counted from 1, or null if it is unknown.
+    /// @param column This is the column, counted from 1, or null if it is unknown.
     record SourceLocation(@Nullable String file, @Nullable Integer line, @Nullable Integer column)
             implements Json.InlinedSection {
         static final SourceLocation UNKNOWN = new SourceLocation(null, null, null);
@@ -30,8 +41,12 @@ record ErrorJson(
         }
     }
 
-    /// An element of `errors` for a model that does not compile.
-    record CompilerError(SourceLocation location, String message, String sourceLine) {
+    /// An error of the compiler.
+    ///
+    /// @param message This is the compiler's message.
+    /// @param sourceLine This is the text of the line that has the error.
+    record CompilerError(SourceLocation location, String message, String sourceLine)
+            implements CheckJson.ListedError {
         static CompilerError of(Diagnostic diagnostic) {
             return new CompilerError(
                     SourceLocation.of(diagnostic), diagnostic.message(), diagnostic.sourceLine());

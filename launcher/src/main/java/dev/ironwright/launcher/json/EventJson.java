@@ -5,8 +5,16 @@ import dev.ironwright.invariants.reduction.IoEvent;
 import java.util.Optional;
 
 /// An I/O event, as it appears in event logs and in the output of `reduce`.
+///
+/// @param host The event occurred on this host.
+/// @param step This is the number of the host's step.
+/// @param kind The kind is `receive`, `send`, `clock`, or `empty` for a poll that found no
+///     packet.
 record EventJson(String host, int step, String kind, Optional<PacketKeys> packet) {
 
+    /// @param source This host sent the packet.
+    /// @param destination The packet is addressed to this host.
+    /// @param message This is the packet's message, as text.
     record PacketKeys(String source, String destination, String message)
             implements Json.InlinedSection {
         static PacketKeys of(IoEvent.LoggedPacket packet) {

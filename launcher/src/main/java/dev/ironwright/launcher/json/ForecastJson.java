@@ -6,7 +6,13 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// The `forecast` entry: the estimated number of states, with null for an unbounded estimate.
+/// An estimate of the total number of states.
+///
+/// @param states This is the estimate. It is null if the state space seems unbounded.
+/// @param low This is the lower end of the estimate's interval, or null if it is unbounded.
+/// @param high This is the upper end of the estimate's interval, or null if it is unbounded.
+/// @param share The search has explored this fraction of the estimated states.
+/// @param growing These fields seem to grow without limit.
 record ForecastJson(
         @Nullable Long states,
         @Nullable Long low,

@@ -17,7 +17,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The output of `generate --format json`.
+/// The output of `generate --format json`. The keys from `claims` on are absent if the search
+/// failed or was cancelled.
+///
+/// @param model This is the name of the model, as it was given on the command line.
+/// @param result The result is `written`, `different`, `unverified` if a requirement is not
+///     met, `model-failed`, `servers-failed` or `cancelled`.
+/// @param verdict This is the model's verdict, as `--expect` names it, or `in-doubt` if the
+///     model has no failure but a doubt is not accepted. A project can be written with any
+///     verdict.
+/// @param message This text states the conclusion.
+/// @param warnings These are the warnings, which include the changes that servers would
+///     reject.
+/// @param files These files were written.
+/// @param upgrade These texts state what the servers will do with the data and clients of the
+///     earlier export in the folder.
+/// @param simulation If the servers were simulated, this is the result.
+/// @param comparison If the code matches the model, this shows how much of it was compared.
+/// @param sampledDifference If the code differs from the model in a sample, this shows where.
 public record GenerationJson(
         String model,
         String result,
@@ -31,6 +48,13 @@ public record GenerationJson(
         Optional<DifferenceJson> sampledDifference,
         Optional<VerificationJson> verification) {
 
+    /// The comparison of code and model beyond the checked bounds.
+    ///
+    /// @param samples The code was compared with the model in these samples.
+    /// @param notEnlarged No sample exceeds the checked values of these bounds.
+    /// @param branches The compared code has this number of branches.
+    /// @param unreachedBranches The comparison did not reach this number of them.
+    /// @param unreachedLines These lines have branches that the comparison did not reach.
     record ComparisonJson(
             List<SampleJson> samples,
             List<String> notEnlarged,
@@ -59,11 +83,33 @@ public record GenerationJson(
         }
     }
 
+    /// One sample of the comparison.
+    ///
+    /// @param name This is the name of the sample.
+    /// @param settings These are its bounds, in the syntax of `--set`. They are empty if the
+    ///     sample was not taken.
+    /// @param hostSteps The sample compared this number of host steps.
+    /// @param problem If the sample is incomplete or was not taken, this is the reason.
     record SampleJson(
             String name, Map<String, String> settings, long hostSteps, Optional<String> problem) {}
 
+    /// A line of generated code with a branch that was not reached.
+    ///
+    /// @param file The line is in this file.
+    /// @param line This is the number of the line.
+    /// @param source This is the text of the line.
+    /// @param branches The line has this number of branches.
+    /// @param unreached This number of them were not reached.
     record LineJson(String file, int line, String source, int branches, int unreached) {}
 
+    /// A step in which the code differs from the model.
+    ///
+    /// @param settings These are the bounds of the sample, in the syntax of `--set`.
+    /// @param step This text describes the step.
+    /// @param model This is the step's outcome in the model.
+    /// @param code This is the step's outcome in the code.
+    /// @param trace This trace, in the Informal Trace Format, leads to the step. The key is
+    ///     absent if an initial state differs.
     record DifferenceJson(
             Map<String, String> settings,
             String step,
@@ -84,6 +130,15 @@ public record GenerationJson(
         }
     }
 
+    /// The simulation of the servers before they are exported.
+    ///
+    /// @param servers This number of servers were simulated.
+    /// @param simulatedMillis The simulation covered this number of simulated milliseconds.
+    /// @param steps The servers took this number of steps.
+    /// @param requests These are the texts of the client's requests.
+    /// @param answered This number of requests got a reply.
+    /// @param reachedLimit This is true if the simulation ended at its limit on work.
+    /// @param failure If a server failed, this text describes the failure.
     record SimulationJson(
             int servers,
             long simulatedMillis,
@@ -107,6 +162,18 @@ public record GenerationJson(
         }
     }
 
+    /// @param claims Each element gives the status of one claim.
+    /// @param contracts The proofs rest on these contracts.
+    /// @param failures These are the known violations and errors, at any bounds.
+    /// @param doubts These are the known reasons why a claim may be false, or why the code may
+    ///     differ from the model.
+    /// @param uncheckedSettings These settings of the servers differ from those of the search.
+    /// @param searchLimits These constraints limited the search, but do not limit the servers.
+    /// @param tested These parts are tested, but not proved.
+    /// @param trusted These parts are neither proved nor tested by this export.
+    /// @param summary This is the report's `Overall` sentence, or the reason why nothing was
+    ///     written.
+    /// @param codeProof This is the result of the proof that the code equals the model.
     record VerificationJson(
             List<ClaimJson> claims,
             List<ContractJson> contracts,
@@ -136,6 +203,15 @@ public record GenerationJson(
         }
     }
 
+    /// The proof that the exported code equals the model.
+    ///
+    /// @param result The result is `proved`, `only-tested` or `refuted`.
+    /// @param obligations These are the obligations of the proof.
+    /// @param testedEdits The proof does not cover these edits, which are only tested.
+    /// @param mayWrap Arithmetic can wrap around at these places in the code.
+    /// @param assumptions The proof makes these assumptions.
+    /// @param counterexample This difference is present if only the search for a refutation
+    ///     found one.
     record CodeProofJson(
             String result,
             List<ObligationJson> obligations,
@@ -164,10 +240,35 @@ public record GenerationJson(
         }
     }
 
+    /// One obligation of the proof of the code.
+    ///
+    /// @param kind The kind is `action`, `initial-state`, `rollback`, `encapsulation`, `type`
+    ///     or `codec`.
+    /// @param name This names the subject of the obligation.
+    /// @param proved This is true if the obligation is proved.
+    /// @param reason If the obligation is not proved, this is the reason.
     record ObligationJson(String kind, String name, boolean proved, Optional<String> reason) {}
 
+    /// A step that refutes the equality of code and model.
+    ///
+    /// @param step This text describes the step.
+    /// @param model This is the step's outcome in the model.
+    /// @param code This is the step's outcome in the code.
     record CounterexampleJson(String step, String model, String code) {}
 
+    /// The status of one claim in an export.
+    ///
+    /// @param name This is the name of the claim.
+    /// @param kind This is the kind of the claim, such as `invariant`, `refinement` or `goal`.
+    /// @param comment This text comes from the claim's doc comment.
+    /// @param status The status is `proved`, `proved-assuming-contracts`, `holds`, `reached`,
+    ///     `violated`, `broken-chain`, `not-reached`, `vacuous`, `unknown` or `not-checked`.
+    /// @param scope The status applies at these bounds, or under these conditions.
+    /// @param explanation This text explains the status.
+    /// @param coversServers This is true if the result also applies to the exported servers.
+    /// @param gap If the result does not apply to the servers, this is the reason.
+    /// @param condition If the result applies to the servers only under a condition, this
+    ///     states it.
     record ClaimJson(
             String name,
             String kind,

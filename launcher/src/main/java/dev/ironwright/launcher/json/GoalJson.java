@@ -11,6 +11,15 @@ import java.util.List;
 import java.util.Optional;
 
 /// The output of `check --goal NAME --format json`.
+///
+/// @param model This is the name of the model, as it was given on the command line.
+/// @param bounds The keys are the model's bounds, and each has its typed value.
+/// @param goal This is the name of the goal.
+/// @param verdict The verdict is `reached`, `unreached`, `unknown` or `error`.
+/// @param complete This is true if the search explored all states without reaching the goal.
+/// @param steps If the goal was reached, the trace has this number of steps.
+/// @param trace This trace, in the Informal Trace Format, leads to the goal.
+/// @param obstacles Each element explains why the goal was not reached.
 public record GoalJson(
         String model,
         JsonObject bounds,

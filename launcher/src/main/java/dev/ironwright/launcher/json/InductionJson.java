@@ -23,8 +23,29 @@ import java.util.Optional;
 
 /// The output of `induct --format json`.
 ///
-/// @param why present only if the command stopped before it had loaded the model
-/// @param doubts absent where this is a part of another command's output
+/// @param model This is the name of the model, as it was given on the command line.
+/// @param bounds The keys are the model's bounds, and each has its typed value.
+/// @param verdict The verdict is `inductive`, `not-inductive` or `unknown`. While a doubt is
+///     not accepted, `in-doubt` replaces `inductive`.
+/// @param complete This is true if every obligation was decided.
+/// @param why If the command stopped before it had loaded the model, this is the reason.
+/// @param sizes The keys are hosts, variables and packets, and the values are the sizes of
+///     their domains.
+/// @param typeCorrectStates This is the number of type-correct states, as a string of digits.
+/// @param initiation Each element shows whether one invariant holds in the initial states.
+/// @param matrix Each element shows whether one action preserves one invariant.
+/// @param implications Each element shows whether the invariants imply one property.
+/// @param copies On a non-duplicating network, each element bounds the copies of one message.
+/// @param domains These fields have domains that were derived or restricted.
+/// @param needs The keys are the preserved invariants, and each value lists the others that it
+///     needs.
+/// @param refinements These are the results for the refinements that are not properties. They
+///     do not affect the verdict.
+/// @param emptyNeeds This replaces `needs` if the model was not loaded.
+/// @param solverCalls This is the number of solver queries.
+/// @param doubts These are the known reasons why a successful verdict may be false. The key is
+///     absent if this object is a part of another command's output.
+/// @param seconds The work took this number of seconds.
 public record InductionJson(
         String model,
         JsonObject bounds,
@@ -45,6 +66,14 @@ public record InductionJson(
         Optional<List<DoubtJson>> doubts,
         double seconds) {
 
+    /// Whether an invariant holds in the initial states.
+    ///
+    /// @param invariant This is the name of the invariant.
+    /// @param result The answer is `holds`, `broken` or `unknown`.
+    /// @param why If the answer is `unknown`, this is the reason.
+    /// @param tuple These are the components for which the claim is false, by name. Hosts
+    ///     appear as their names, and bounds and ghost variables are omitted.
+    /// @param trace This trace, in the Informal Trace Format, has the violating initial state.
     record InitiationJson(
             String invariant,
             @SerializedName("answer") String result,
@@ -52,37 +81,96 @@ public record InductionJson(
             @Nullable Map<String, JsonElement> tuple,
             @Nullable JsonObject trace) {}
 
+    /// Whether an action preserves an invariant.
+    ///
+    /// @param invariant This is the name of the invariant.
+    /// @param action This is the name of the action.
+    /// @param cases The action has this number of transitions from type-correct states.
+    /// @param seconds The work took this number of seconds.
     record ConsecutionJson(
             String invariant, String action, ProofResult result, long cases, double seconds) {}
 
+    /// Whether the invariants imply a property.
+    ///
+    /// @param property This is the name of the property.
+    /// @param seconds The work took this number of seconds.
     record ImplicationJson(String property, ProofResult result, double seconds) {}
 
+    /// Whether the invariants imply a refinement.
+    ///
+    /// @param refinement This is the name of the refinement.
     record RefinementJson(String refinement, ProofResult result) {}
 
+    /// @param label The answer is `holds`, `broken` or `unknown`.
+    /// @param counterexample If the answer is `broken`, this is the counterexample.
+    /// @param why If the answer is `unknown`, this is the reason.
     record ProofResult(
             @SerializedName("answer") String label,
             Optional<CounterexampleToInduction> counterexample,
             Optional<String> why)
             implements Json.InlinedSection {}
 
+    /// A counterexample to induction.
+    ///
+    /// @param reachability The counterexample is `reachable` or `unreachable`, or that is
+    ///     `unknown`.
+    /// @param tuple These are the components for which the claim is false, by name. Hosts
+    ///     appear as their names, and bounds and ghost variables are omitted.
+    /// @param explanation If the failure is not the violation of a claim, this text describes
+    ///     it.
+    /// @param trace This trace, in the Informal Trace Format, has the state and any step from
+    ///     it.
+    /// @param relevantParts These parts of the first state cause the failure.
+    /// @param skeleton This Java source suggests an invariant that excludes the
+    ///     counterexample. It is empty if none was found.
+    /// @param execution If the counterexample is reachable, this trace leads to it from an
+    ///     initial state.
+    /// @param why If it is unknown whether the counterexample is reachable, this is the
+    ///     reason.
     record CounterexampleToInduction(
             @SerializedName("reach") String reachability,
             @Nullable Map<String, JsonElement> tuple,
             @Nullable String explanation,
             JsonObject trace,
-            @SerializedName("matters") List<Record> relevantParts,
+            @SerializedName("matters") List<RelevantPart> relevantParts,
             String skeleton,
             @Nullable JsonObject execution,
             Optional<String> why) {}
 
-    record RelevantValue(String part, JsonElement value, List<String> any) {}
+    sealed interface RelevantPart {}
 
-    record RelevantPacket(JsonElement packet, List<String> any) {}
+    /// A host's state, or variables, that a counterexample needs.
+    ///
+    /// @param part This names the host or the variables.
+    /// @param value This is the value, in the Informal Trace Format.
+    /// @param any These fields may have any value.
+    record RelevantValue(String part, JsonElement value, List<String> any)
+            implements RelevantPart {}
 
-    record MissingPackets(long missing) {}
+    /// A packet that a counterexample needs.
+    ///
+    /// @param packet This is the packet, in the Informal Trace Format.
+    /// @param any These fields of its message may have any value.
+    record RelevantPacket(JsonElement packet, List<String> any) implements RelevantPart {}
 
+    /// The packets whose absence a counterexample needs.
+    ///
+    /// @param missing This number of packets would each prevent the counterexample.
+    record MissingPackets(long missing) implements RelevantPart {}
+
+    /// The bound on identical packets of one message type.
+    ///
+    /// @param message This is the name of the message type.
+    /// @param copies The bound is `one`, `one-explored` if that is assumed from the explored
+    ///     states, or `any`.
+    /// @param why If the bound is `any`, this is the reason.
     record PacketCopyBoundJson(String message, String copies, Optional<String> why) {}
 
+    /// The values that a field may have.
+    ///
+    /// @param field This is the name of the field.
+    /// @param values This text describes the values.
+    /// @param restricted This is true if the domain was restricted rather than derived.
     record FieldDomainJson(String field, String values, boolean restricted) {
         static FieldDomainJson of(FieldDomain domain) {
             return new FieldDomainJson(
@@ -223,7 +311,7 @@ public record InductionJson(
                             : Optional.empty());
         }
 
-        private static Record relevantPartJson(RelevantStatePart part) {
+        private static RelevantPart relevantPartJson(RelevantStatePart part) {
             return switch (part) {
                 case RelevantStatePart.RequiredValue(var name, var value, var irrelevantFields) ->
                         new RelevantValue(

@@ -16,6 +16,16 @@ import java.util.Map;
 import java.util.Set;
 
 /// The output of `infer --format json`. Every outcome has the same keys.
+///
+/// @param model This is the name of the model, as it was given on the command line.
+/// @param bounds The keys are the model's bounds, and each has its typed value.
+/// @param verdict The verdict is `inductive`, `not-inductive` or `unknown`. A violated
+///     property gives `not-inductive`. While a doubt is not accepted, `in-doubt` replaces
+///     `inductive`.
+/// @param complete This is true if the search reached a verdict, and was not cancelled.
+/// @param failsAt At these other bounds, a property or lemma is violated, or the model fails.
+/// @param doubts These are the known reasons why a successful result may be false.
+/// @param seconds The work took this number of seconds.
 public record InferenceJson(
         String model,
         JsonObject bounds,
@@ -26,6 +36,24 @@ public record InferenceJson(
         List<DoubtJson> doubts,
         double seconds) {
 
+    /// @param why If the search failed or its lemmas are not confirmed, this is the reason.
+    /// @param confirmed This is true if `induct` confirmed the compiled lemmas. It is false if
+    ///     a lemma is withheld.
+    /// @param minimal This is true if the removal of unnecessary lemmas finished.
+    /// @param properties These are the invariants that were to be made inductive.
+    /// @param lemmas These are the lemmas, without those that are known to be false at other
+    ///     bounds.
+    /// @param singleCopies The lemmas allow at most one copy of each of these messages in
+    ///     flight.
+    /// @param domains These fields have domains that were derived or restricted.
+    /// @param inductiveAt The solver showed that the lemmas are inductive at these bounds.
+    /// @param notInductiveAt No lemmas were found for these larger bounds.
+    /// @param learnedFrom The lemmas were fitted to the states of these instances.
+    /// @param validatedAt These instances were explored afterwards, to test the lemmas.
+    /// @param needs The keys are the properties and lemmas, and each value lists the others
+    ///     that it needs. Names in parentheses are built in.
+    /// @param counterexample If the search failed, no lemma excludes this step.
+    /// @param execution This trace, in the Informal Trace Format, violates a property.
     record InferenceFindings(
             @Nullable String why,
             boolean confirmed,
@@ -43,15 +71,34 @@ public record InferenceJson(
             @Nullable JsonObject execution)
             implements Json.InlinedSection {}
 
+    /// A lemma that was found.
+    ///
+    /// @param name This is the name of the lemma.
+    /// @param comment This text states the lemma in words.
+    /// @param source This is the lemma's Java record.
+    /// @param excludes This counterexample to induction exists without the lemma, if one is
+    ///     known.
     record LemmaJson(
             String name,
             String comment,
             String source,
             @Nullable CounterexampleToInduction excludes) {}
 
+    /// An instance that was explored.
+    ///
+    /// @param bounds The keys are the model's bounds, and each has its typed value.
+    /// @param states This number of states were explored.
+    /// @param complete This is true if those are all reachable states.
+    /// @param violated These properties and lemmas are false in one of the states.
     record ExplorationJson(
             JsonObject bounds, int states, boolean complete, List<String> violated) {}
 
+    /// A failure at other bounds.
+    ///
+    /// @param bounds The keys are the model's bounds, and each has its typed value.
+    /// @param violated These properties and lemmas are false at those bounds.
+    /// @param error If the model fails at those bounds, this is the error's message.
+    /// @param trace This trace, in the Informal Trace Format, leads to the violation or error.
     record FailureJson(
             JsonObject bounds,
             List<String> violated,
@@ -72,6 +119,15 @@ public record InferenceJson(
         }
     }
 
+    /// A step that breaks an invariant.
+    ///
+    /// @param invariant The step breaks this invariant.
+    /// @param lemma If that invariant is a lemma, this text states its meaning.
+    /// @param action The step takes this action.
+    /// @param explanation If the step leaves the domains of the fields, this text describes
+    ///     how.
+    /// @param trace This trace, in the Informal Trace Format, has the state and any step from
+    ///     it.
     record CounterexampleToInduction(
             String invariant,
             @Nullable String lemma,

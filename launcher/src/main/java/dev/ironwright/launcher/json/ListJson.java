@@ -16,12 +16,25 @@ import java.util.function.Predicate;
 public final class ListJson {
     private ListJson() {}
 
-    /// The built-in models.
+    /// The output of `list --format json`.
+    ///
+    /// @param models These are the built-in models.
     public record BuiltInModels(List<ModelEntry> models) {}
 
-    /// The protocols of a folder, each as an argument for `check`.
+    /// The output of `list DIR --format json`.
+    ///
+    /// @param protocols These are the protocols in the folder, each as an argument for
+    ///     `check`.
     public record FolderProtocols(List<String> protocols) {}
 
+    /// A built-in model.
+    ///
+    /// @param name This is the name that commands accept.
+    /// @param summary This sentence describes the model.
+    /// @param bounds The keys are the model's bounds, and each has its default value.
+    /// @param variants These are all its variants, each as an argument for `check`.
+    /// @param claims These are the names that `--property` accepts.
+    /// @param configurations These variants are configurations rather than seeded bugs.
     record ModelEntry(
             String name,
             String summary,

@@ -16,9 +16,23 @@ import java.util.List;
 import java.util.Optional;
 
 /// The arguments for the proved liveness claims, or the reason why one is not proved.
+///
+/// @param proofs These are the arguments for the proved claims, each after those of its
+///     lemmas.
+/// @param failure This is the first of the failures, or null if there are none.
+/// @param failures These liveness claims are not proved.
 record LivenessProofJson(
         List<ArgumentJson> proofs, @Nullable FailureJson failure, List<FailureJson> failures) {
 
+    /// The proof of one liveness claim.
+    ///
+    /// @param claim This is the name of the claim.
+    /// @param steps These numbered sentences form the argument.
+    /// @param fairness The argument uses these fairness conditions.
+    /// @param caveats These texts qualify the result.
+    /// @param lemmas The argument uses these other liveness claims.
+    /// @param assumes The claim makes these assumptions.
+    /// @param bound If the claim is a deadline, this sentence states it.
     record ArgumentJson(
             String claim,
             List<String> steps,
@@ -28,6 +42,14 @@ record LivenessProofJson(
             List<LivenessJson.AssumptionJson> assumes,
             @Nullable String bound) {}
 
+    /// A liveness claim that is not proved.
+    ///
+    /// @param claim This is the name of the claim.
+    /// @param problem This text states what the solver could not exclude.
+    /// @param advice This text suggests what to do.
+    /// @param bounds If a state shows the problem, these are its bounds.
+    /// @param trace If a state shows the problem, this trace has it, in the Informal Trace
+    ///     Format.
     record FailureJson(
             String claim,
             String problem,

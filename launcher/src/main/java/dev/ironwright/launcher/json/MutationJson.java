@@ -19,7 +19,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The output of `mutate --format json`.
+/// The output of `mutate --format json`. The verdict is that of the original model.
+///
+/// @param model This is the name of the model, as it was given on the command line.
+/// @param bounds The keys are the model's bounds, and each has its typed value.
+/// @param distinctStates The original model has this number of distinct states.
+/// @param score This fraction of the counted mutants were killed. It is 1 if none is counted.
+/// @param killed The checks detected this number of mutants.
+/// @param survived This number of mutants behave differently, but passed the check.
+/// @param stopped The checks of this number of mutants reached a limit.
+/// @param sameBehaviour This number of mutants behave like the original model.
+/// @param uncompilable This number of mutants do not compile.
+/// @param untried This number of mutants were selected, but their checks did not finish.
+/// @param kills The keys are claims, goals, `deadlock` and `error`, and each value lists the
+///     ids of the mutants that it killed.
+/// @param mutants Each element gives the result of one mutant.
+/// @param saved With `--save`, this describes the saved mutants.
+/// @param doubts These are the reasons why the score may be too high.
 public record MutationJson(
         String model,
         JsonObject bounds,
@@ -38,6 +54,11 @@ public record MutationJson(
         List<DoubtJson> doubts) {
 
     /// The mutants written by `--save`, and the mutant assigned to each student.
+    ///
+    /// @param folder The mutants were saved in this folder.
+    /// @param mutants These are the ids of the saved mutants.
+    /// @param students The keys are the students, and each value is the id of that student's
+    ///     mutant.
     public record SavedMutantsJson(
             String folder, List<Integer> mutants, Map<String, Integer> students) {
         public static SavedMutantsJson of(
@@ -50,6 +71,9 @@ public record MutationJson(
     }
 
     /// The output if the unmodified model fails its check, so that no mutant is tested.
+    ///
+    /// @param error This describes the error. The key is present only if the verdict is
+    ///     `error`.
     public record OriginalModelFailure(SearchJson search, Optional<ErrorJson> error) {
         public static OriginalModelFailure of(
                 String modelName, Report report, Optional<JsonObject> trace, Sources sources) {
@@ -64,6 +88,23 @@ public record MutationJson(
         }
     }
 
+    /// The result of one mutant.
+    ///
+    /// @param id Mutants are numbered from 1, in source order.
+    /// @param kind This is the kind of the change, as `--kind` names it.
+    /// @param declaration The change is in this method, such as `Accept.step`.
+    /// @param description This text describes the change.
+    /// @param file The change is in this file.
+    /// @param line The change is at this line.
+    /// @param diff These are the old lines, which start with `- `, and the new ones, which
+    ///     start with `+ `.
+    /// @param outcome The result is `killed`, `survived`, `same-behaviour`, `stopped` or
+    ///     `does-not-compile`.
+    /// @param killedBy These claims or goals killed the mutant, or else a `deadlock` or an
+    ///     `error` did.
+    /// @param steps If a claim or a deadlock killed the mutant, its counterexample has this
+    ///     number of steps.
+    /// @param message If the mutant fails or does not compile, this is the error's message.
     record MutantResult(
             int id,
             String kind,

@@ -14,12 +14,22 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.function.Function;
 
-/// An element of `obstacles`, which explains why a goal is unreachable.
+/// The explanation of why a goal was not reached.
 ///
-/// @param trace the path to the state closest to the goal
+/// @param goal This is the name of the goal.
+/// @param steps These steps of the trace, counted from 1, were the last to make progress.
+/// @param disabled These steps are needed next, but are disabled at the end of the trace.
+/// @param trace This trace, in the Informal Trace Format, leads to the state closest to the
+///     goal.
 public record ObstacleJson(
         String goal, List<Integer> steps, List<DisabledStep> disabled, JsonObject trace) {
 
+    /// A step that is disabled.
+    ///
+    /// @param action This is the action, with its parameters.
+    /// @param host This host would take the step. It is null for a shared action.
+    /// @param packet The step would receive this packet, if it needs one.
+    /// @param reason This is the reason why the step is disabled.
     record DisabledStep(
             String action, @Nullable String host, @Nullable JsonElement packet, String reason) {}
 

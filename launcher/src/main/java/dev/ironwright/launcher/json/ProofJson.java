@@ -26,6 +26,40 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The output of `prove --format json`.
+///
+/// @param model This is the name of the model, as it was given on the command line.
+/// @param verdict The verdict is one that `--expect` accepts, or `solver-unavailable`.
+/// @param message This text states the verdict.
+/// @param doubts These are the known reasons why the proof may be false. Unless it is
+///     accepted, a doubt other than `tested-contract` makes the verdict `unknown`, and removes
+///     its claims from `proved`.
+/// @param proved These claims are proved without a contract that is only tested.
+/// @param provedAssumingContracts These claims are proved, but rest on a tested contract.
+/// @param contracts The proof uses these contracts.
+/// @param brokenContract If the verdict is `broken-contract`, this describes the contract.
+/// @param unprovedContract This is present if the verdict is `unknown` because a contract with
+///     `@Proof` is not proved.
+/// @param omitted The keys are the claims that the proof does not cover, and the values are
+///     the reasons.
+/// @param falseInSamples These claims were not requested, and a sampled state violates them.
+/// @param vacuousInCheck These proved claims held only vacuously in the short check.
+/// @param parameters These texts state the values of the bounds that the proof covers.
+/// @param assumptions These texts state what the proof assumes.
+/// @param generatedInvariants These invariants were guessed and proved.
+/// @param trusted The proof trusts these parts.
+/// @param inference After a lemma search, or with `--infer`, this is the search's result.
+/// @param openObligations The solver left these obligations open.
+/// @param unsupportedConstructs The prover rejected these constructs.
+/// @param liveness This is present if the solver attempted a liveness claim.
+/// @param assumedLemmas The verdict `conditional` assumes these invariants.
+/// @param livenessAssumptions A proved or `conditional` verdict rests on these `@Assumed`
+///     records.
+/// @param warnings These are the warnings of the short check and about the sources.
+/// @param validatedAt The translation was compared with the compiled model at these bounds.
+/// @param comparisons This is the number of those comparisons.
+/// @param obligations This number of obligations were proved.
+/// @param solverCalls This is the number of solver queries.
+/// @param seconds The work took this number of seconds.
 public record ProofJson(
         String model,
         String verdict,
@@ -58,6 +92,14 @@ public record ProofJson(
         double seconds) {
 
     /// The keys that explain a failed proof. Each is null unless it applies to the verdict.
+    ///
+    /// @param openObligation If the proof failed, this obligation was not proved.
+    /// @param violation If the verdict is `violated`, this is the counterexample.
+    /// @param induction If the verdict is `not-inductive`, this is the output of `induct` at
+    ///     the bounds of the counterexample. It is null if only the solver found one.
+    /// @param undecided If the proof is undecided, this gives the cause.
+    /// @param unsupported This is the first construct that the prover rejected, if there is
+    ///     one.
     record FailureDetails(
             @Nullable ObligationJson openObligation,
             @Nullable CounterexampleJson violation,
@@ -66,6 +108,13 @@ public record ProofJson(
             @Nullable UnsupportedJson unsupported)
             implements Json.InlinedSection {}
 
+    /// The result of a search for lemmas.
+    ///
+    /// @param lemmas These lemmas were found and proved.
+    /// @param attempts The proof was attempted with this number of different sets of lemmas.
+    /// @param why If the search failed, this is the reason.
+    /// @param failsAt This list is always empty.
+    /// @param obstacle If the search failed, no lemma closes this obligation.
     record InferredLemmasJson(
             List<InferenceJson.LemmaJson> lemmas,
             int attempts,
@@ -87,6 +136,11 @@ public record ProofJson(
         }
     }
 
+    /// An obligation of a proof.
+    ///
+    /// @param claim This is the claim to prove. It is null for the absence of errors.
+    /// @param action This is the action. It is null for the initial states, `(implication)`
+    ///     for `followsFrom`, and `(liveness)` for a liveness claim.
     record ObligationJson(@Nullable String claim, @Nullable String action) {
         static ObligationJson of(OpenObligation obligation) {
             return new ObligationJson(
@@ -94,6 +148,16 @@ public record ProofJson(
         }
     }
 
+    /// An obligation that the solver left open.
+    ///
+    /// @param claim This is the claim to prove. It is null for the absence of errors.
+    /// @param action This is the action. It is null for the initial states, `(implication)`
+    ///     for `followsFrom`, and `(liveness)` for a liveness claim.
+    /// @param answer The solver's answer is `sat`, `resource-limit` or `unknown`.
+    /// @param counterexample This is the solver's counterexample, if it has one.
+    /// @param failedCheck This text states the conjunct or loop invariant that is to blame, if
+    ///     that is known.
+    /// @param loops The solver knows the loops at these locations only by their invariants.
     record OpenObligationJson(
             @Nullable String claim,
             @Nullable String action,
@@ -115,6 +179,16 @@ public record ProofJson(
         }
     }
 
+    /// A counterexample of the solver, which may be unreachable.
+    ///
+    /// @param confirmed This is true if the compiled model reproduces the failure.
+    /// @param bounds The keys are the model's bounds, and each has its typed value.
+    /// @param tuple These are the components for which the claim is false, by name. Hosts
+    ///     appear as their names, and bounds and ghost variables are omitted.
+    /// @param error If the step or the claim fails in the compiled model, this is the error's
+    ///     message.
+    /// @param trace This trace, in the Informal Trace Format, has the state and any step from
+    ///     it.
     record SolverCounterexampleJson(
             boolean confirmed,
             JsonObject bounds,
@@ -141,6 +215,11 @@ public record ProofJson(
         }
     }
 
+    /// A reachable violation.
+    ///
+    /// @param bounds The keys are the model's bounds, and each has its typed value.
+    /// @param trace This is the counterexample, in the Informal Trace Format.
+    /// @param error If the model failed, this describes the error.
     record CounterexampleJson(
             JsonObject bounds,
             VerdictJson.ClaimSubject subject,
@@ -164,6 +243,12 @@ public record ProofJson(
         }
     }
 
+    /// A contract that is broken or not proved.
+    ///
+    /// @param name This is the name of the contract.
+    /// @param problem This text states the problem.
+    /// @param file The problem is in this file.
+    /// @param line The problem is at this line.
     record FailedContractJson(String name, String problem, String file, int line) {
         static Optional<FailedContractJson> of(
                 ProofDocument document, Class<?> contract, String problem) {
@@ -177,6 +262,10 @@ public record ProofJson(
         }
     }
 
+    /// Why a proof is undecided.
+    ///
+    /// @param cause The cause is `solver`, `time-limit`, `cancelled` or `doubt`.
+    /// @param searchedBounds No counterexample was found at these bounds.
     record UndecidedJson(String cause, List<JsonObject> searchedBounds) {
         static UndecidedJson of(ProofOutcome.Undecided undecided) {
             return new UndecidedJson(
@@ -185,6 +274,12 @@ public record ProofJson(
         }
     }
 
+    /// A construct that the prover does not support.
+    ///
+    /// @param construct This text names the construct.
+    /// @param file The construct is in this file.
+    /// @param line This is its line, or null if that is unknown.
+    /// @param remedy This text suggests a replacement, if there is one.
     record UnsupportedJson(
             String construct, String file, @Nullable Integer line, @Nullable String remedy) {
 

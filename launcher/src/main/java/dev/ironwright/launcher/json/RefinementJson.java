@@ -12,14 +12,29 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// The `refinement` entry: a counterexample mapped to the states and steps of the abstract
-/// specification.
+/// A counterexample, mapped to the states and steps of the specification.
+///
+/// @param states These are the abstract states, one for each state of the trace.
+/// @param steps For each step but the last, this lists the matching actions of the
+///     specification. The list is empty for a stutter.
+/// @param nearest These allowed steps are the closest to the last step. The best comes first.
 record RefinementJson(
         List<JsonElement> states, List<List<String>> steps, List<AbstractStepAttempt> nearest) {
 
+    /// A step that the specification allows.
+    ///
+    /// @param actions These are its actions. The list is empty for a stutter or an initial
+    ///     state.
+    /// @param after The step leads to this abstract state.
+    /// @param differences That state differs from the one that was found in these fields.
     record AbstractStepAttempt(
             List<String> actions, JsonElement after, List<FieldDifference> differences) {}
 
+    /// A difference between two abstract states.
+    ///
+    /// @param field This is the path of the field. It is empty if the whole state differs.
+    /// @param allowed The specification allows this value.
+    /// @param found The model has this value.
     record FieldDifference(String field, String allowed, String found) {}
 
     /// Returns null unless a refinement is violated.

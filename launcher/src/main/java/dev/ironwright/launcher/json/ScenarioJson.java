@@ -15,7 +15,21 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Optional;
 
-/// The output of `scenario --format json`.
+/// The output of `scenario SCENARIO --format json`.
+///
+/// @param title This is the title of the scenario.
+/// @param story This is the description of the scenario.
+/// @param model This is the name of the scenario's model.
+/// @param bounds The keys are the model's bounds, and each has its typed value.
+/// @param passed This is true if the replay succeeded and no question is open. It does not
+///     depend on any follow-up search.
+/// @param steps These are the scenario's steps, in the syntax of a scenario file.
+/// @param notes These are the scenario's notes.
+/// @param checks These are the results of the scenario's checks.
+/// @param problems These are the errors, each with its file and line.
+/// @param continuation If a follow-up search was requested, this is its result.
+/// @param trace This trace has all steps, in the Informal Trace Format.
+/// @param questions These are the results of the scenario's questions.
 public record ScenarioJson(
         String title,
         String story,
@@ -30,17 +44,38 @@ public record ScenarioJson(
         @Nullable JsonObject trace,
         List<QuestionJson> questions) {
 
+    /// A note in a scenario.
+    ///
+    /// @param after This number of steps precede the note.
+    /// @param text This is the text of the note.
     record NoteJson(int after, String text) {}
 
+    /// The result of a check in a scenario.
+    ///
+    /// @param after This number of steps precede the check.
+    /// @param assertion This is the text of the check.
+    /// @param passed This is true if the check passed.
+    /// @param found If the check failed, this text states what was found.
     record AssertionResultJson(
             int after, String assertion, boolean passed, @Nullable String found) {}
 
+    /// The result of a question in a scenario.
+    ///
+    /// @param after This number of steps precede the question.
+    /// @param path The question asks for the value at this path.
+    /// @param answer This is the answer in the file, or null if it has none.
+    /// @param result The result is `right`, `wrong`, `open` or `no-such-place`.
     record QuestionJson(
             int after,
             @SerializedName("place") String path,
             @Nullable String answer,
             String result) {}
 
+    /// The result of a search that continues a scenario.
+    ///
+    /// @param found This is true if the search found a continuation.
+    /// @param complete This is true if the search explored all states without finding one.
+    /// @param steps These are the steps of the continuation, in the syntax of a scenario file.
     record ContinuationJson(boolean found, boolean complete, List<String> steps) {}
 
     /// Converts the result of a replay.

@@ -20,7 +20,26 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// The first keys of a check's output: the verdict, statistics and counterexample of the search.
+/// The first keys of a check's output: the verdict, statistics and counterexample of the
+/// search.
+///
+/// @param model This is the name of the model, as it was given on the command line. It is null
+///     if none was given.
+/// @param bounds The keys are the model's bounds, and each has its typed value.
+/// @param search This is the search algorithm, as `--search` names it. It is null if no search
+///     started.
+/// @param partialOrder Partial-order reduction was `on` or `off`.
+/// @param partialOrderWhy This is the reason for that setting.
+/// @param refinement If a refinement is violated, this maps the trace to the specification.
+/// @param failures These are all claims that are violated at the end of the trace.
+/// @param warnings These are the warnings of the search and about the sources.
+/// @param shrunkFrom If the counterexample was shortened, it had this number of steps before.
+/// @param foundAtRandom This is present and true if the random search found the
+///     counterexample.
+/// @param seed This is the seed of the random search. The key is present only if that search
+///     found the counterexample or suspects a stall.
+/// @param forecast If a limit stopped the search, this estimates the total number of states.
+/// @param trace This is the counterexample, in the Informal Trace Format.
 record SearchJson(
         @Nullable String model,
         JsonObject bounds,
@@ -39,6 +58,25 @@ record SearchJson(
         @Nullable JsonObject trace)
         implements Json.InlinedSection {
 
+    /// @param distinctStates The search found this number of distinct states. In a symbolic
+    ///     search, it can exceed 64 bits.
+    /// @param generatedStates The search generated this number of states, including
+    ///     duplicates. It is null in a symbolic search.
+    /// @param depth The search reached this depth. It is null if a symbolic search did not
+    ///     proceed level by level.
+    /// @param symmetry Symmetry reduction was `on` or `off`.
+    /// @param symmetryWhy This is the reason for that setting.
+    /// @param hostSteps This is the number of evaluations of `step`, which can vary between
+    ///     runs.
+    /// @param seconds The search took this number of seconds.
+    /// @param workers The search used this number of threads.
+    /// @param collisionProbability This is the risk that two states had the same fingerprint.
+    /// @param exact This is true if the search compared whole states instead of fingerprints.
+    /// @param memoryBytes The search used this number of bytes of memory in total.
+    /// @param setBytes The visited states took this number of bytes. It is null in a symbolic
+    ///     search.
+    /// @param queueBytes The queue took this number of bytes. It is null in a symbolic search.
+    /// @param diskBytes The search used this number of bytes on disk.
     record SearchStatisticsJson(
             BigInteger distinctStates,
             @Nullable Long generatedStates,

@@ -11,7 +11,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Optional;
 
-/// An element of `slowPaths`.
+/// A cause of a slow search.
+///
+/// @param cause This text states the cause.
+/// @param remedy This text states the remedy.
+/// @param file This is the source file, or null if it is unknown.
+/// @param line This is the line, or null if it is unknown.
 record SlowPathJson(String cause, String remedy, @Nullable String file, @Nullable Integer line) {
     /// Returns the slow paths of a search, if it has any.
     static Optional<List<SlowPathJson>> of(Report report, Sources sources) {

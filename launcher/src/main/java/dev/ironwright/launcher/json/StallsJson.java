@@ -18,11 +18,31 @@ import java.util.TreeMap;
 
 /// The results of the search for stalls, in the output of a check or simulation.
 ///
-/// @param stall null unless that search found the counterexample
+/// @param stall If the search for stalls found the counterexample, this marks the stall in it.
+///     The key is absent if the model has no liveness claim.
+/// @param suspectedStalls There is at most one suspected stall for each claim. The key is
+///     absent if the model has no liveness claim.
+/// @param stallSearch This describes the work of the search for stalls. The key is absent if
+///     the model has no liveness claim.
 record StallsJson(@Nullable Marks stall, List<Suspicion> suspectedStalls, Work stallSearch)
         implements Json.InlinedSection {
+    /// The position of a stall in a trace.
+    ///
+    /// @param start No fair run recovered from the state with this zero-based index.
+    /// @param lastingFaults The states with these zero-based indices follow a fault that is
+    ///     never undone.
     record Marks(int start, List<Integer> lastingFaults) {}
 
+    /// A state from which several long fair runs missed a claim.
+    ///
+    /// @param property This is the name of the claim.
+    /// @param tuple These are the components of the claim, by name.
+    /// @param start No fair run recovered from the state with this zero-based index.
+    /// @param lastingFaults The states with these zero-based indices follow a fault that is
+    ///     never undone.
+    /// @param runs This number of fair runs missed the claim.
+    /// @param runSteps Each run had about this number of steps.
+    /// @param trace This trace, in the Informal Trace Format, ends in the stalled state.
     record Suspicion(
             String property,
             Map<String, JsonElement> tuple,
@@ -32,6 +52,12 @@ record StallsJson(@Nullable Marks stall, List<Suspicion> suspectedStalls, Work s
             int runSteps,
             JsonObject trace) {}
 
+    /// The work of the search for stalls.
+    ///
+    /// @param runs This is the number of fair runs.
+    /// @param searchedClaims A fair run tested each of these claims.
+    /// @param skippedClaims The keys are the other liveness claims, and the values are the
+    ///     reasons.
     record Work(long runs, List<String> searchedClaims, Map<String, String> skippedClaims) {}
 
     /// Returns the keys, which are absent if the model has no liveness claim.

@@ -11,6 +11,13 @@ import java.util.List;
 import java.util.Map;
 
 /// The output of `states --format json`: the nodes and edges of a host's state diagram.
+///
+/// @param model This is the name of the model, as it was given on the command line.
+/// @param host The diagram shows this host, this role, or the `system`.
+/// @param fields States that agree on these fields share a node.
+/// @param complete This is true if the search explored all states within the bounds.
+/// @param nodes These are the nodes of the diagram.
+/// @param edges These are the edges between different nodes.
 public record StateDiagramJson(
         String model,
         String host,
@@ -19,12 +26,23 @@ public record StateDiagramJson(
         List<Node> nodes,
         List<Transition> edges) {
 
+    /// A node of a state diagram.
+    ///
+    /// @param values The keys are the fields, and each has its value as text.
+    /// @param states The node merges this number of states.
+    /// @param initial This is true if the node has an initial state.
+    /// @param selfLoops These steps lead from the node to itself.
     record Node(
             Map<String, String> values,
             int states,
             boolean initial,
             @SerializedName("staying") List<String> selfLoops) {}
 
+    /// An edge of a state diagram.
+    ///
+    /// @param from The edge leaves the node with this zero-based index.
+    /// @param to The edge enters the node with this zero-based index.
+    /// @param steps These steps lead along the edge.
     record Transition(int from, int to, List<String> steps) {}
 
     public static StateDiagramJson of(String modelName, StateMachine machine, Report report) {

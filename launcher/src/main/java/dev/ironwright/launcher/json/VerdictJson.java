@@ -12,13 +12,22 @@ import java.util.Map;
 
 /// The keys that describe a verdict.
 ///
-/// @param complete whether every state within the bounds was explored
+/// @param verdict The verdict is `holds`, `holds-within`, `violated`, `liveness`, `deadlock`,
+///     `unreached` or `error`. In a check, `in-doubt` replaces `holds` while a doubt is not
+///     accepted.
+/// @param complete This is true if all states within the bounds were explored. After a safety
+///     violation, that requires `--keep-going`. It is false for a liveness violation that was
+///     found before the search finished.
 record VerdictJson(String verdict, boolean complete, ClaimSubject subject)
         implements Json.InlinedSection {
 
     static final VerdictJson ERROR = new VerdictJson("error", false, ClaimSubject.NONE);
 
     /// The violated claim and its components, or the first unreached goal.
+    ///
+    /// @param property This is the violated claim, or the first goal that was not reached.
+    /// @param tuple These are the components for which the claim is false, by name. Hosts
+    ///     appear as their names, and bounds and ghost variables are omitted.
     record ClaimSubject(@Nullable String property, @Nullable Map<String, JsonElement> tuple)
             implements Json.InlinedSection {
         static final ClaimSubject NONE = new ClaimSubject(null, null);

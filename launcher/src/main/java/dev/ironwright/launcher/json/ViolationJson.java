@@ -10,7 +10,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Optional;
 
-/// An element of `violations` in the output of `check --keep-going`.
+/// One violation that `check --keep-going` found.
+///
+/// @param verdict This is the verdict for this violation, such as `violated` or `deadlock`.
+/// @param violatedConstraints These constraints are false in the last state of the
+///     counterexample.
+/// @param trace This is the counterexample, in the Informal Trace Format.
 public record ViolationJson(
         String verdict,
         VerdictJson.ClaimSubject subject,

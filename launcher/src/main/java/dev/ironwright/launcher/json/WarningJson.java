@@ -11,7 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// An element of `warnings`. Only the compiler's warnings have a location.
+/// A warning. Only one of the kind `source` has a location.
+///
+/// @param kind The kind is `never-enabled` (in a simulation, `never-taken`),
+///     `unexpectedly-enabled`, `never-asked`, `premise-never-true`, `not-reached`,
+///     `equal-packets`, `repeated-setting`, `unknown-host`, `absent-packet`,
+///     `ambiguous-component`, `random-search-failed` or `source`.
+/// @param subject This names the subject of the warning, such as an action, a claim or a file.
+/// @param text This is the text of the warning.
 record WarningJson(
         String kind,
         @SerializedName("of") String subject,

@@ -2,6 +2,7 @@ package dev.ironwright.launcher.json;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -174,6 +175,15 @@ class ExpectedJsonTest {
         assertMatchesFile(
                 "infer-timeout",
                 Json.serialize(InferenceJson.ofUndecided("lock", "timed out", elapsed)));
+    }
+
+    /// It has no golden file, because it lists every exported file and proof obligation.
+    @Tag("integration")
+    @Test
+    void jsonOfAnExportConformsToItsSchema() {
+        var output = run("generate lock --set hosts=2 --out TMP/lock --workers 1 --format json");
+        assertTrue(JsonParser.parseString(output).getAsJsonObject().has("codeProof"), output);
+        Schemas.assertConforms("generate", output);
     }
 
     /// Runs a command, and returns its standard output.

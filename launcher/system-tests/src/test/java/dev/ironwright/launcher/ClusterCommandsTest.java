@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ironwright.launcher.json.Schemas;
 import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.ClusterConfiguration;
 import dev.ironwright.runtime.HostCode;
@@ -364,6 +365,11 @@ class ClusterCommandsTest {
             assertContains(
                     "requestsPerSecond",
                     cluster.run("bench", "x", "--for", "200ms", "--clients", "2"));
+            Schemas.assertConforms("cluster", cluster.run("request", "x", "--format", "json"));
+            Schemas.assertConforms(
+                    "run", cluster.run("bench", "x", "--for", "200ms", "--format", "json"));
+            var backup = folder.resolve("json.backup").toString();
+            Schemas.assertConforms("cluster", cluster.run("backup", backup, "--format", "json"));
             int port = cluster.running.get(cluster.leader()).statusPort().orElseThrow();
             try (var in =
                     URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
@@ -376,6 +382,9 @@ class ClusterCommandsTest {
             var status = Run.of("cluster", "iron-rsl", "status", config);
             assertEquals(153, status.exit());
             assertContains("unreachable", status.out());
+            Schemas.assertConforms(
+                    "cluster",
+                    Run.of("cluster", "iron-rsl", "status", config, "--format", "json").out());
             assertEquals(151, Run.of("cluster", "iron-rsl", "replace", "9", config).exit());
             assertRejected("takes FILE", cluster, "backup");
             assertRejected("must be a time", cluster, "status", "--timeout", "soon");

@@ -39,6 +39,10 @@ import java.util.stream.Stream;
 /// Finds where the values of a trace come from: the step that last changed a value, the statement
 /// that stored it, and the values that this statement and the step's conditions read.
 ///
+/// The *writer* of a value is the step that last changed it; see [#writerOf]. Passing a field
+/// directly to the new state does not assign it. The writing statement is the one that creates the
+/// record which holds the value, such as a `new` or a `with`.
+///
 /// It runs a tracked copy of the model, which needs no sources. If that fails, it still finds the
 /// steps that changed values, but no origins. This class is thread-safe.
 public final class Provenance {

@@ -51,7 +51,8 @@ import java.util.stream.Collectors;
 final class FlowInstrumentation {
     private static final ClassDesc FRAME = ClassDesc.of(FlowFrame.class.getName());
 
-    /// Instrumented code is up to 12 times as long, and a method may have 65,535 bytes.
+    /// Instrumented code is up to 12 times as long, and a method may have 65,535 bytes. A longer
+    /// method is not tracked, and is treated like one of a library.
     private static final int MAX_CODE_LENGTH = 5_400;
 
     /// These are treated like libraries, which call them for their own purposes.

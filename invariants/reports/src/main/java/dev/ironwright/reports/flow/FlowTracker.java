@@ -16,9 +16,12 @@ import java.util.function.Supplier;
 /// Runs code of a [FlowLoader]'s classes once, and finds the inputs behind its results.
 ///
 /// Libraries are not tracked. Their result depends on all their arguments and callbacks, unless
-/// it is a part of an argument or an object that tracked code has created.
+/// it is a part of an argument or an object that tracked code has created. If the same object is
+/// stored in several arguments, each of them counts.
 public final class FlowTracker {
     private static final ScopedValue<FlowTracker> CURRENT = ScopedValue.newInstance();
+
+    /// A step or claim that makes more calls has no origins, which limits the time to explain it.
     private static final int MAX_CALLS = 3_000_000;
 
     private final FlowInputs inputs;

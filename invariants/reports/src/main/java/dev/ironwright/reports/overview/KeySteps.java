@@ -9,6 +9,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /// Selects the steps that an overview shows unfolded.
+///
+/// In a trace of up to 20 steps, only runs of three or more ticks are folded. In a longer one, the
+/// key steps are those of the [ValueChain], the last step, the steps that mark a stall or a loop,
+/// and the latest 30 milestones. These are crashes, restarts, partitions, healings and steps that
+/// [remove data][FieldChange#isLoss]. Without a chain, changes of a view, a role or a list's
+/// length are milestones too.
 final class KeySteps {
 
     /// Rows of this many steps fit on the screen.

@@ -19,9 +19,12 @@ import java.util.Queue;
 import java.util.Set;
 
 /// The steps that wrote the values behind a claim's result: the values of its conditions, their
-/// origins, the values that decided each of those steps, and so on. In a minimized counterexample,
-/// that is nearly every step, so the chain keeps at most half of them. See
-/// `docs/decisions/0131-an-overview-follows-values.md`.
+/// origins, the values that decided each of those steps, and so on. An overview marks them with `*`.
+///
+/// In a minimized counterexample, that is nearly every step. From eight steps on, the chain
+/// therefore keeps at most half of the steps, and at most 15. It prefers the last step, then the
+/// steps that remove data, and then the steps around the earlier of the two writes that the claim
+/// compares, starting with those after it. This heuristic often omits the faulty step.
 final class ValueChain {
 
     /// The reader of the claim's own values.

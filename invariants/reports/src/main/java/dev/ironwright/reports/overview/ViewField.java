@@ -17,6 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The field by which steps are grouped, such as a view, a term or a ballot.
+///
+/// Unless the user chooses one, it is a field that has such a name, and that increases during the
+/// trace or differs between messages. Failing that, it is a counter that most messages carry.
 record ViewField(String path) {
 
     private static final Pattern USUAL_NAME =

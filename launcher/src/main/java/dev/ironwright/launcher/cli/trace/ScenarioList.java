@@ -41,7 +41,15 @@ record ScenarioList(List<BuiltInScenario> builtInScenarios) {
         return Json.serialize(new ScenariosJson(entries.toList()));
     }
 
+    /// The output of `scenario --format json`.
+    ///
+    /// @param scenarios These are the built-in scenarios.
     record ScenariosJson(List<ScenarioEntryJson> scenarios) {}
 
+    /// A built-in scenario.
+    ///
+    /// @param model The scenario belongs to this model.
+    /// @param name This is the name that `scenario` accepts.
+    /// @param title This is the title of the scenario.
     record ScenarioEntryJson(String model, String name, String title) {}
 }
