@@ -23,8 +23,6 @@ import dev.ironwright.workbench.session.WorkbenchViewModel;
 import dev.ironwright.workbench.source.SourceView;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Appearance;
-import dev.ironwright.workbench.trace.StallBar;
-import dev.ironwright.workbench.trace.TraceView;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.scene.Node;
@@ -47,28 +45,6 @@ record PageFactory(
         Appearance appearance,
         FileChoosers choosers) {
 
-    TraceView createTracePage() {
-        var view =
-                new TraceView(
-                        viewModel.trace(),
-                        appearance.palette(),
-                        commands.fileCommands().compareWithStoredTrace(),
-                        DiagramViews.createDiagrams(
-                                viewModel.diagrams(),
-                                appearance.palette(),
-                                viewModel.trace()::selectState,
-                                this::saveDrawing),
-                        SearchTabs.atomicStepsTab(viewModel, commands),
-                        commands.fileCommands().saveTrace(),
-                        commands.navigationCommands().exploreFromHere(),
-                        commands.navigationCommands().searchFromHere(),
-                        commands.viewCommands().togglePresentation());
-        view.addBar(new StallBar(viewModel.trace(), viewModel.runActions()::exploreFromHere));
-        view.addBar(
-                new HintBar(viewModel.course().lab(), viewModel.trace().displayedTraceProperty()));
-        return view;
-    }
-
     ExploreView createExplorePage() {
         var page =
                 new ExploreView(
@@ -82,14 +58,32 @@ record PageFactory(
                                 viewModel.manualExploration()::beginExploration,
                                 viewModel.manualExploration()::replayOnEditedModel,
                                 new WorkbenchBanner(viewModel, sourceView)::showClaimInSource,
-                                commands.navigationCommands().searchFromHere(),
-                                DiagramViews.createDiagrams(
-                                        viewModel.explore().diagrams(),
-                                        appearance.palette(),
-                                        viewModel.explore().traceViewModel()::selectState,
-                                        this::saveDrawing)));
+                                exploreCommands(),
+                                exploreViews()));
         OutdatedStyle.bind(page, viewModel.manualExploration().isOutdated());
         return page;
+    }
+
+    private ExploreContext.Commands exploreCommands() {
+        return new ExploreContext.Commands(
+                commands.navigationCommands().searchFromHere(),
+                commands.fileCommands().saveTrace(),
+                commands.fileCommands().compareWithStoredTrace(),
+                commands.modelCommands().reduceTrace(),
+                commands.viewCommands().togglePresentation());
+    }
+
+    private ExploreContext.Views exploreViews() {
+        return new ExploreContext.Views(
+                DiagramViews.createDiagrams(
+                        viewModel.diagrams(),
+                        appearance.palette(),
+                        viewModel.trace()::selectState,
+                        this::saveDrawing),
+                DiagramViews.createStateMachine(viewModel.diagrams(), this::saveDrawing),
+                SearchTabs.atomicStepsTab(viewModel, commands),
+                viewModel.analyses().traceReduction().isBusy(),
+                new HintBar(viewModel.course().lab(), viewModel.trace().displayedTraceProperty()));
     }
 
     SearchView createSearchPage() {
@@ -205,7 +199,7 @@ record PageFactory(
         traces.remove(trace);
         traces.addFirst(trace);
         viewModel.trace().showTraces(traces);
-        viewModel.pageProperty().set(Page.TRACE);
+        viewModel.pageProperty().set(Page.EXPLORE);
         compared.ifPresent(viewModel.trace()::compareWith);
     }
 

@@ -44,7 +44,7 @@ final class SearchTabs {
         };
     }
 
-    /// Creates the Trace page's tab that reduces a trace to atomic steps.
+    /// Creates the Explore page's tab that reduces a trace to atomic steps.
     static Tab atomicStepsTab(WorkbenchViewModel workbench, WorkbenchCommands commands) {
         return AnalysisTabs.createReductionTab(
                 workbench.analyses().traceReduction(),

@@ -28,7 +28,6 @@ import dev.ironwright.workbench.start.StartPage;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Appearance;
 import dev.ironwright.workbench.theme.PopupScaling;
-import dev.ironwright.workbench.trace.TraceView;
 
 import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
@@ -68,7 +67,7 @@ public final class Workbench implements ViewCommands.WindowActions {
     private final MainMenu mainMenu;
     private final SourceView sourceView;
     private final LibraryView libraryView;
-    private final Supplier<TraceView> traceViewSupplier;
+    private final Supplier<ExploreView> explorePage;
     private final SplitPane mainSplitPane = new SplitPane();
     private final BorderPane contentPane = new BorderPane();
     private final StackPane root = new StackPane();
@@ -106,7 +105,7 @@ public final class Workbench implements ViewCommands.WindowActions {
                         commands.fileCommands().openFolder().createIconButton());
         libraryView.setMinWidth(180);
         var pageFactory = new PageFactory(viewModel, commands, sourceView, appearance, choosers);
-        traceViewSupplier = Suppliers.memoize(pageFactory::createTracePage);
+        explorePage = Suppliers.memoize(pageFactory::createExplorePage);
         mainSplitPane.getItems().setAll(libraryView, createCenterPane(pageFactory));
         mainSplitPane.getStyleClass().add("columns");
         Panes.setFirstItemWidth(mainSplitPane, libraryView, LIBRARY_WIDTH);
@@ -240,7 +239,7 @@ public final class Workbench implements ViewCommands.WindowActions {
             if (mainSplitPane.getItems().contains(libraryView)) {
                 toggleLibrary();
             }
-            viewModel.manualExploration().startPresentation();
+            viewModel.pageProperty().set(Page.EXPLORE);
         }
     }
 
@@ -281,8 +280,8 @@ public final class Workbench implements ViewCommands.WindowActions {
                     .ifPresent(_ -> sourceView.actions().promptForLine());
             return;
         }
-        viewModel.pageProperty().set(Page.TRACE);
-        traceViewSupplier.get().focusStepSearch();
+        viewModel.pageProperty().set(Page.EXPLORE);
+        explorePage.get().focusStepSearch();
     }
 
     /// Hides the library if the window is narrow and the page needs its full width, as editing
@@ -316,7 +315,7 @@ public final class Workbench implements ViewCommands.WindowActions {
     }
 
     private Node createCenterPane(PageFactory pageFactory) {
-        var explorePage = Suppliers.memoize(pageFactory::createExplorePage);
+
         var searchPage = Suppliers.memoize(pageFactory::createSearchPage);
         var claimsPage = Suppliers.memoize(pageFactory::createClaimsPage);
         var implementationPage = Suppliers.memoize(pageFactory::createImplementationPage);
@@ -334,14 +333,13 @@ public final class Workbench implements ViewCommands.WindowActions {
                                 case START -> startPage;
                                 case MODEL -> modelPage;
                                 case SEARCH -> searchPage.get();
-                                case TRACE -> traceViewSupplier.get();
+
                                 case EXPLORE -> explorePage.get();
                                 case CLAIMS -> claimsPage.get();
                                 case CLUSTER -> implementationPage.get();
                             });
                     autoHideLibrary(currentPage);
                     switch (currentPage) {
-                        case TRACE -> traceViewSupplier.get().focusStepList();
                         case EXPLORE -> {
                             viewModel.manualExploration().beginIfNeeded();
                             explorePage.get().takeFocus();
@@ -354,30 +352,36 @@ public final class Workbench implements ViewCommands.WindowActions {
                 });
         VBox.setVgrow(pageStack, Priority.ALWAYS);
 
+        var centerPane = new VBox(createBanner(), pageStack, createGuideBar(guide));
+        centerPane.getStyleClass().add("middle");
+        return centerPane;
+    }
+
+    private Node createBanner() {
         var banner =
                 new WorkbenchBanner(viewModel, sourceView)
                         .createView(commands.modelCommands().generateCode());
         var exportBanner = viewModel.analyses().codeExport().bannerProperty();
-        // Explore and a cluster have their own status areas, and the start page needs none.
+        // The user's own steps and a cluster have status areas, and the start page needs none.
         Runnable updateBannerVisibility =
                 () -> {
                     var page = viewModel.pageProperty().get();
                     var pageHasOwnStatus =
                             page == Page.START
-                                    || page == Page.EXPLORE
+                                    || (page == Page.EXPLORE
+                                            && !viewModel.explore().branches().isOnCheckedTrace())
                                     || (page == Page.CLUSTER && exportBanner.get().isEmpty());
                     Panes.setShown(banner, !pageHasOwnStatus && !isPresenting.get());
                 };
         viewModel.pageProperty().subscribe(updateBannerVisibility);
         isPresenting.subscribe(updateBannerVisibility);
+        viewModel.trace().displayedTraceProperty().subscribe(_ -> updateBannerVisibility.run());
         exportBanner.subscribe(_ -> updateBannerVisibility.run());
-        var centerPane = new VBox(banner, pageStack, createGuideBar(guide, explorePage));
-        centerPane.getStyleClass().add("middle");
-        return centerPane;
+        return banner;
     }
 
     /// On the Explore page, the guide shares its bar with the status line.
-    private GuideBar createGuideBar(GuideViewModel guide, Supplier<ExploreView> explorePage) {
+    private GuideBar createGuideBar(GuideViewModel guide) {
         var bar = new GuideBar(guide);
         bar.visibleProperty()
                 .flatMap(isShown ->

@@ -119,7 +119,7 @@ record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
         return switch (workbench.pageProperty().get()) {
             case MODEL, SEARCH -> severity == Severity.GOOD;
             case CLAIMS -> severity == Severity.GOOD || (severity == Severity.CAUTION && isProved);
-            case START, TRACE, EXPLORE, CLUSTER -> false;
+            case START, EXPLORE, CLUSTER -> false;
         };
     }
 
@@ -131,7 +131,7 @@ record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
                     var trace = workbench.bannerTraces().get().stream().findFirst();
                     Panes.setShown(
                             link,
-                            trace.isPresent() && workbench.pageProperty().get() != Page.TRACE);
+                            trace.isPresent() && workbench.pageProperty().get() != Page.EXPLORE);
                     link.setText(traceLinkText(trace));
                 };
         workbench.bannerTraces().subscribe(_ -> update.run());
@@ -144,7 +144,7 @@ record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
         if (!workbench.trace().displayedTraceProperty().get().equals(traces.stream().findFirst())) {
             workbench.trace().showTraces(traces);
         }
-        workbench.pageProperty().set(Page.TRACE);
+        workbench.pageProperty().set(Page.EXPLORE);
     }
 
     /// Returns the claim whose violation the banner reports.
@@ -154,7 +154,7 @@ record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
                     .trace()
                     .displayedTraceProperty()
                     .get()
-                    .filter(_ -> workbench.pageProperty().get() == Page.TRACE)
+                    .filter(_ -> workbench.pageProperty().get() == Page.EXPLORE)
                     .filter(trace -> !workbench.isOutdated(trace.configuredModel()))
                     .flatMap(DisplayedTrace::violatedClaim);
         }

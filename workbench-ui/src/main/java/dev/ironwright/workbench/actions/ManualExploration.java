@@ -2,6 +2,7 @@ package dev.ironwright.workbench.actions;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.workbench.explore.ExplorationReplayer;
+import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.LibraryEntry;
 import dev.ironwright.workbench.state.ModelPaths;
@@ -46,6 +47,30 @@ public final class ManualExploration {
                         workbench.source().hasUnsavedChangesProperty(),
                         workbench.form().commandLine());
         workbench.explore().positionChangeCountProperty().subscribe(_ -> openExploredModel());
+        workbench
+                .trace()
+                .displayedTraceProperty()
+                .subscribe(trace ->
+                        trace.ifPresent(_ ->
+                                modelNameAtStart =
+                                        workbench.source().modelNameOrPathProperty().get()));
+        // A counterexample would give the bug away.
+        workbench
+                .explore()
+                .bugHuntModeProperty()
+                .subscribe((_, isHunting) -> {
+                    if (isHunting && hasCheckedTrace()) {
+                        beginExploration();
+                    }
+                });
+    }
+
+    private boolean hasCheckedTrace() {
+        return workbench
+                .explore()
+                .explorationTree()
+                .flatMap(ExplorationTree::latestCheckedTrace)
+                .isPresent();
     }
 
     /// Opens in the editor the model that the user has started to explore step by step, for
@@ -59,7 +84,7 @@ public final class ManualExploration {
         lastExploredModel = exploredModel;
         var editorModelName = workbench.source().modelNameOrPathProperty().get();
         exploredModel
-                .filter(_ -> workbench.pageProperty().get() == Page.EXPLORE)
+                .filter(_ -> workbench.pageProperty().get() == Page.EXPLORE && !hasCheckedTrace())
                 // The user may have opened another model while this exploration was starting.
                 .filter(it ->
                         !editorSubjects.contains(it) || modelNameAtStart.equals(editorModelName))
@@ -85,7 +110,14 @@ public final class ManualExploration {
                         || !modelNameAtStart.equals(
                                 workbench.source().modelNameOrPathProperty().get());
         if (needsNewExploration && workbench.notReadyReason().isEmpty()) {
-            beginExploration();
+            var shownTrace = workbench.trace().displayedTraceProperty();
+            var traceBefore = shownTrace.get();
+            withCurrentSubject(subject -> {
+                // A trace may have been opened while the model was loading.
+                if (shownTrace.get().equals(traceBefore)) {
+                    workbench.explore().beginExploration(subject);
+                }
+            });
         }
     }
 
@@ -112,14 +144,8 @@ public final class ManualExploration {
     }
 
     /// Starts exploring from the end of an execution.
-    ///
-    /// @param isFromEditor whether the execution belongs to the editor's model and the form's
-    /// bounds
-    public void beginExploration(ConfiguredModel subject, Trace execution, boolean isFromEditor) {
+    public void beginExploration(ConfiguredModel subject, Trace execution) {
         modelNameAtStart = workbench.source().modelNameOrPathProperty().get();
-        if (isFromEditor) {
-            editorSubjects.add(subject);
-        }
         workbench.explore().beginExploration(subject, execution);
         workbench.pageProperty().set(Page.EXPLORE);
     }
@@ -138,32 +164,23 @@ public final class ManualExploration {
         workbench.pageProperty().set(Page.EXPLORE);
     }
 
-    /// Shows the Explore page for a presentation, with the trace that the window was showing.
-    public void startPresentation() {
-        var trace = workbench.trace();
-        trace.displayedTraceProperty()
-                .get()
-                .filter(_ -> workbench.pageProperty().get() != Page.EXPLORE)
-                .ifPresent(displayedTrace -> {
-                    modelNameAtStart = workbench.source().modelNameOrPathProperty().get();
-                    var path = displayedTrace.withinBounds();
-                    int selectedIndex = trace.selectedStateIndexProperty().get();
-                    workbench
-                            .explore()
-                            .beginExploration(
-                                    displayedTrace.configuredModel(),
-                                    path,
-                                    Math.min(selectedIndex, path.length() - 1));
-                });
-        workbench.pageProperty().set(Page.EXPLORE);
-    }
-
     /// Whether the source or form has changed since the exploration began.
     public BooleanBinding isOutdated() {
         return isOutdated;
     }
 
     private boolean computeOutdated() {
+        if (workbench.explore().branches().isOnCheckedTrace()) {
+            return false; // The banner reports whether a trace of the checker is outdated.
+        }
+        if (hasCheckedTrace()
+                && workbench
+                        .explore()
+                        .configuredModel()
+                        .filter(workbench::isOutdated)
+                        .isPresent()) {
+            return true;
+        }
         var source = workbench.source();
         var compiledModel = source.compilationStateProperty().get().compiledModel();
         return workbench

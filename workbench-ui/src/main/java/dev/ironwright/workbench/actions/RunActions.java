@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.actions;
 
-import dev.ironwright.explorer.Plan;
 import dev.ironwright.operations.generate.CodeGeneration;
+import dev.ironwright.workbench.explore.hosts.HostCommand;
 import dev.ironwright.workbench.platform.DefaultFolders;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.sampling.BackgroundAnalyses;
@@ -9,14 +9,12 @@ import dev.ironwright.workbench.sampling.ExportedProofs;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.state.RunReadiness;
 import dev.ironwright.workbench.state.WindowState;
-import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /// Starts searches, simulations and other operations on the open model, saving edits first.
 public final class RunActions {
@@ -46,7 +44,7 @@ public final class RunActions {
                     return; // Run was requested twice.
                 }
                 var checkpointedSearch = workbench.form().withCheckpoint(subject);
-                workbench.trace().clear();
+                workbench.explore().branches().dismissTraces();
                 if (page.get() == startPage && startPage != Page.MODEL) {
                     page.set(Page.SEARCH);
                 }
@@ -121,108 +119,63 @@ public final class RunActions {
                                 outputFolder, keepsEdits, false, commandLine));
     }
 
-    /// Reduces the trace that is shown to atomic steps.
+    /// Reduces the active branch to atomic steps.
     public void reduceTrace() {
         workbench
                 .trace()
-                .displayedTraceProperty()
+                .shownPathProperty()
                 .get()
-                .ifPresent(displayedTrace -> {
-                    workbench.pageProperty().set(Page.TRACE);
-                    analyses.startTraceReduction(
-                            displayedTrace.configuredModel(), displayedTrace.trace());
+                .ifPresent(path -> {
+                    workbench.pageProperty().set(Page.EXPLORE);
+                    analyses.startTraceReduction(path.configuredModel(), path.trace());
                 });
     }
 
-    /// Explores from the selected step of the cluster or trace, depending on the page.
+    /// Explores from the cluster's selected step, or else gives the keyboard to the hosts.
     public void exploreFromHere() {
         if (workbench.pageProperty().get() == Page.CLUSTER) {
             workbench
                     .cluster()
                     .stepsViewModel()
-                    .exploreSelectedStep((it, execution) ->
-                            manualExploration.beginExploration(it, execution, false));
-            return;
+                    .exploreSelectedStep(manualExploration::beginExploration);
+        } else {
+            workbench.pageProperty().set(Page.EXPLORE);
+            workbench.explore().actionList().runHostCommand(HostCommand.FOCUS_NEXT_HOST);
         }
-        var trace = workbench.trace();
-        trace.displayedTraceProperty()
-                .get()
-                .filter(this::confirmSelectionIsWithinBounds)
-                .ifPresent(it ->
-                        manualExploration.beginExploration(
-                                it.configuredModel(), trace.prefixToSelection(it), true));
     }
 
-    /// Searches from the state selected on the Trace or Explore page.
+    /// Searches from the current state of the Explore page.
     public void searchFromHere() {
-        if (workbench.pageProperty().get() == Page.EXPLORE
-                && workbench.explore().isSearchDisabled()) {
-            workbench.notices().showInformation(SEARCH_DISABLED_MESSAGE);
+        var explore = workbench.explore();
+        var notices = workbench.notices();
+        if (explore.isSearchDisabled()) {
+            notices.showInformation(SEARCH_DISABLED_MESSAGE);
         } else if (workbench.searchRun().isRunning().get()) {
-            workbench.notices().showInformation("A search is already running. Stop it first.");
-        } else if (workbench.pageProperty().get() == Page.EXPLORE) {
-            startContinuedSearch(plan -> workbench.explore().searchFromHere(plan));
-            if (workbench
-                    .explore()
-                    .explorationTree()
+            notices.showInformation("A search is already running. Stop it first.");
+        } else if (explore.mayStartUnreachable()) {
+            notices.showInformation(
+                    "This trace starts in a state that may be unreachable."
+                            + " Search from a trace that starts in an initial state.");
+        } else {
+            startContinuedSearch();
+            if (explore.explorationTree()
                     .filter(it -> it.currentNode().isOutOfBounds())
                     .isPresent()) {
-                workbench
-                        .notices()
-                        .showInformation(
-                                "This search starts outside the checked bounds. It uses the bounds"
-                                    + " of manual exploration, and stops after at most one million"
-                                    + " states.");
+                notices.showInformation(
+                        "This search starts outside the checked bounds. It uses the bounds"
+                                + " of manual exploration, and stops after at most one million"
+                                + " states.");
             }
-        } else {
-            workbench
-                    .trace()
-                    .displayedTraceProperty()
-                    .get()
-                    .ifPresent(this::searchFromSelectedState);
         }
     }
 
-    private void searchFromSelectedState(DisplayedTrace displayedTrace) {
-        if (displayedTrace.outcome() == DisplayedTrace.TraceOutcome.NOT_INDUCTIVE) {
-            workbench
-                    .notices()
-                    .showInformation(
-                            "This trace starts in a state that may be unreachable."
-                                    + " Search from a trace that starts in an initial state.");
-            return;
-        }
-        if (!confirmSelectionIsWithinBounds(displayedTrace)) {
-            return;
-        }
-        startContinuedSearch(plan ->
-                Optional.of(
-                        displayedTrace
-                                .configuredModel()
-                                .continuingFrom(
-                                        workbench.trace().prefixToSelection(displayedTrace),
-                                        plan)));
-    }
-
-    /// Returns false, and shows the reason, if the selected state may be outside the bounds.
-    private boolean confirmSelectionIsWithinBounds(DisplayedTrace trace) {
-        if (workbench.trace().selectedStateIndexProperty().get() < trace.withinBounds().length()) {
-            return true;
-        }
-        workbench
-                .notices()
-                .showInformation(
-                        "The fair run of a suspected stall may leave the bounds. Select the"
-                                + " marked state or an earlier one.");
-        return false;
-    }
-
-    private void startContinuedSearch(Function<Plan, Optional<ConfiguredModel>> subjectForPlan) {
+    private void startContinuedSearch() {
         try {
-            subjectForPlan
-                    .apply(workbench.form().options().plan())
+            workbench
+                    .explore()
+                    .searchFromHere(workbench.form().options().plan())
                     .ifPresent(continuedSubject -> {
-                        workbench.trace().clear();
+                        workbench.trace().offerTraces(List.of());
                         workbench.pageProperty().set(Page.SEARCH);
                         workbench.searchRun().startSearch(continuedSubject);
                         if (workbench.isOutdated(continuedSubject)) {

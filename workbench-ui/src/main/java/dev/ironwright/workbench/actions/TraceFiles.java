@@ -27,7 +27,6 @@ import dev.ironwright.workbench.state.WindowState;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 import dev.ironwright.workbench.trace.model.DisplayedTrace.InjectedFaults;
 import dev.ironwright.workbench.trace.model.DisplayedTrace.TraceOutcome;
-import dev.ironwright.workbench.trace.model.TraceSelection;
 import dev.ironwright.workbench.trace.sequence.CondensedSequence;
 
 import javafx.beans.binding.Bindings;
@@ -38,6 +37,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// Exports the displayed trace, and opens saved traces by replaying them against their model.
 public final class TraceFiles {
@@ -71,17 +71,20 @@ public final class TraceFiles {
                 workbench.searchRun().stateProperty(),
                 workbench.searchRun().resultOutdatedProperty(),
                 workbench.pageProperty(),
-                workbench.trace().displayedTraceProperty(),
+                workbench.trace().availableTracesProperty(),
                 workbench.explore().positionChangeCountProperty());
     }
 
-    /// Returns the trace that the user is looking at. On the Explore page, this is the
-    /// sequence of steps that the user has taken. On any other page, it is the trace loaded in
-    /// the trace viewer.
+    /// Returns the active branch of the Explore page, or else the latest trace of the checker.
     private Optional<DisplayedTrace> currentTrace() {
-        return workbench.pageProperty().get() == Page.EXPLORE
+        return showsOwnPath()
                 ? exploredTrace(workbench.explore())
-                : workbench.trace().displayedTraceProperty().get();
+                : workbench.trace().latestTrace();
+    }
+
+    private boolean showsOwnPath() {
+        return workbench.pageProperty().get() == Page.EXPLORE
+                && !workbench.explore().branches().isOnCheckedTrace();
     }
 
     private static Optional<DisplayedTrace> exploredTrace(ExploreViewModel explore) {
@@ -129,8 +132,7 @@ public final class TraceFiles {
         // The trace of an earlier version takes precedence only while it is in view.
         boolean isTraceWanted =
                 trace.isPresent()
-                        && (page == Page.TRACE
-                                || page == Page.EXPLORE
+                        && (page == Page.EXPLORE
                                 || pageContents.isCurrent(
                                         trace.get().configuredModel().loadedModel()));
         var pageFormat = FileFormats.SUMMARY_FORMATS.findForFile(file);
@@ -177,12 +179,20 @@ public final class TraceFiles {
                                     + " scenario instead.");
             return;
         }
-        var sequenceDiagram = CondensedSequence.of(currentSelection());
-        var fullSequence = currentSelection().sequenceDiagramProperty().get();
+        var shown = workbench.trace();
+        boolean isShown = showsOwnPath() || workbench.explore().branches().isOnCheckedTrace();
+        var sequenceDiagram = CondensedSequence.of(shown);
+        var fullSequence = shown.sequenceDiagramProperty().get();
+        UnaryOperator<ExportableTrace> asShown =
+                it ->
+                        isShown
+                                ? it.withFullSequence(fullSequence)
+                                        .withVisibleSequence(sequenceDiagram)
+                                : it;
         var notes = explorationNotes();
         var summary = pageContents.summarize(displayedTrace);
         var manualExecution =
-                workbench.pageProperty().get() == Page.EXPLORE
+                showsOwnPath()
                         ? workbench.explore().activeExecution()
                         : displayedTrace.injectedFaults().map(InjectedFaults::execution);
         write(
@@ -190,9 +200,7 @@ public final class TraceFiles {
                 () ->
                         format.map(it ->
                                         it.export(
-                                                toExecution(displayedTrace)
-                                                        .withFullSequence(fullSequence)
-                                                        .withVisibleSequence(sequenceDiagram)
+                                                asShown.apply(toExecution(displayedTrace))
                                                         .withNotes(notes)
                                                         .withSummary(summary)))
                                 .orElseGet(() ->
@@ -208,18 +216,12 @@ public final class TraceFiles {
     }
 
     private boolean isPathOutOfBounds() {
-        return workbench.pageProperty().get() == Page.EXPLORE
+        return showsOwnPath()
                 && workbench
                         .explore()
                         .explorationTree()
                         .filter(it -> it.activePath().getLast().isOutOfBounds())
                         .isPresent();
-    }
-
-    private TraceSelection currentSelection() {
-        return workbench.pageProperty().get() == Page.EXPLORE
-                ? workbench.explore().traceViewModel()
-                : workbench.trace();
     }
 
     /// Returns the user's notes on the manually explored path, or an empty list if the Explore

@@ -104,7 +104,7 @@ public final class EditCommands {
                 "Go to the definition",
                 Feather.EDIT,
                 List.of("F12"),
-                isOnPage(Page.TRACE).and(hasStepCode).or(isEditorShown),
+                isOnPage(Page.EXPLORE).and(hasStepCode).or(isEditorShown),
                 () -> {
                     if (isEditorShown.get()) {
                         sourceView.actions().goToDefinition();

@@ -61,6 +61,7 @@ public final class MainMenu extends MenuBar {
                 List.of(
                         commands.navigationCommands().allCommands(),
                         commands.navigationCommands().playbackCommands(),
+                        commands.navigationCommands().columnCommands(),
                         List.of(modelCommands.toggleBugHunt())));
         addSubmenu("Hosts", commands.navigationCommands().hostCommands().allCommands());
         addSubmenu("Network", commands.navigationCommands().faultCommands().networkCommands());

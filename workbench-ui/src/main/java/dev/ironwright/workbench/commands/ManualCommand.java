@@ -27,8 +27,8 @@ final class ManualCommand {
             case START -> "getting-started.html";
             case MODEL -> "language.html";
             case SEARCH -> "window.html#searching";
-            case TRACE -> "window.html#traces";
-            case EXPLORE -> "window.html#exploring-by-hand";
+
+            case EXPLORE -> "window.html#the-explore-page";
             case CLAIMS -> "window.html#claims";
             case CLUSTER -> "window.html#a-running-cluster";
         };

@@ -24,7 +24,7 @@ public record ModelCommands(
         Command openManual) {
 
     public static ModelCommands of(WorkbenchViewModel workbench, FileChoosers choosers) {
-        var displayedTrace = workbench.trace().displayedTraceProperty();
+        var displayedTrace = workbench.trace().shownPathProperty();
         return new ModelCommands(
                 new Command(
                         "Start or end a manual bug hunt",

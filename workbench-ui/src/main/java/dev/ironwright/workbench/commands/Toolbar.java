@@ -102,11 +102,6 @@ public final class Toolbar extends HBox {
                                 toggleGroup,
                                 Styles.CENTER_PILL),
                         createPageButton(
-                                commands.pageCommands().showTracePage(),
-                                Page.TRACE,
-                                toggleGroup,
-                                Styles.CENTER_PILL),
-                        createPageButton(
                                 commands.pageCommands().showExplorePage(),
                                 Page.EXPLORE,
                                 toggleGroup,

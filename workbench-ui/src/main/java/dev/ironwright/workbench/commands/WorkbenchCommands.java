@@ -1,6 +1,7 @@
 package dev.ironwright.workbench.commands;
 
 import dev.ironwright.workbench.controls.Command;
+import dev.ironwright.workbench.explore.InspectionViewModel;
 import dev.ironwright.workbench.explore.PlaybackViewModel;
 import dev.ironwright.workbench.platform.Shortcut;
 import dev.ironwright.workbench.services.FileChoosers;
@@ -79,13 +80,8 @@ public record WorkbenchCommands(
                             Feather.COLUMNS,
                             List.of(),
                             Bindings.createBooleanBinding(
-                                    () ->
-                                            workbench
-                                                    .trace()
-                                                    .displayedTraceProperty()
-                                                    .get()
-                                                    .isPresent(),
-                                    workbench.trace().displayedTraceProperty()),
+                                    () -> workbench.trace().shownPathProperty().get().isPresent(),
+                                    workbench.trace().shownPathProperty()),
                             () ->
                                     choosers.chooseFileToOpen()
                                             .ifPresent(workbench.traceFiles()::compareWithFile)));
@@ -209,7 +205,7 @@ public record WorkbenchCommands(
             Command showStartPage,
             Command showModelPage,
             Command showSearchPage,
-            Command showTracePage,
+            Command showLatestTrace,
             Command showExplorePage,
             Command showClaimsPage,
             Command showClusterPage) {
@@ -227,7 +223,11 @@ public record WorkbenchCommands(
                                 focusEditor.run();
                             }),
                     pageCommand(workbench, "Search", Feather.ACTIVITY, "Shortcut+2", Page.SEARCH),
-                    pageCommand(workbench, "Trace", Feather.GIT_COMMIT, "Shortcut+3", Page.TRACE),
+                    new Command(
+                            "Latest trace",
+                            Feather.GIT_COMMIT,
+                            List.of(Shortcut.LATEST_TRACE.keys()),
+                            workbench::showLatestTrace),
                     pageCommand(workbench, "Explore", Feather.COMPASS, "Shortcut+4", Page.EXPLORE),
                     pageCommand(
                             workbench, "Claims", Feather.CHECK_SQUARE, "Shortcut+5", Page.CLAIMS),
@@ -254,7 +254,7 @@ public record WorkbenchCommands(
                     showStartPage,
                     showModelPage,
                     showSearchPage,
-                    showTracePage,
+                    showLatestTrace,
                     showExplorePage,
                     showClaimsPage,
                     showClusterPage);
@@ -270,6 +270,7 @@ public record WorkbenchCommands(
             Command restart,
             Command randomStep,
             List<Command> playbackCommands,
+            List<Command> columnCommands,
             HostCommands hostCommands,
             FaultCommands faultCommands) {
 
@@ -295,13 +296,13 @@ public record WorkbenchCommands(
                             Feather.CHEVRON_LEFT,
                             List.of(Shortcut.STEP_BACK.keys()),
                             isOnExplorePage,
-                            exploreViewModel.presentation()::goBack),
+                            exploreViewModel.branches()::goBack),
                     new Command(
                             "Step forward",
                             Feather.CHEVRON_RIGHT,
                             List.of(Shortcut.STEP_FORWARD.keys()),
                             isOnExplorePage,
-                            exploreViewModel.presentation()::goForward),
+                            exploreViewModel.branches()::goForward),
                     new Command(
                             "Back to the initial state",
                             Feather.SKIP_BACK,
@@ -315,6 +316,7 @@ public record WorkbenchCommands(
                             isOnExplorePage,
                             exploreViewModel.actionList()::takeRandomStep),
                     createPlaybackCommands(exploreViewModel.playback(), isOnExplorePage),
+                    createColumnCommands(exploreViewModel.inspection(), isOnExplorePage),
                     new HostCommands(workbench),
                     FaultCommands.of(workbench));
         }
@@ -329,6 +331,23 @@ public record WorkbenchCommands(
                     List.of("Shortcut+E"),
                     hasClusterSteps.and(isOnClusterPage).or(hasTrace),
                     workbench.runActions()::exploreFromHere);
+        }
+
+        private static List<Command> createColumnCommands(
+                InspectionViewModel inspection, BooleanBinding isOnExplorePage) {
+            return List.of(
+                    new Command(
+                            "Show or hide the code",
+                            Feather.CODE,
+                            List.of(Shortcut.TOGGLE_CODE.keys()),
+                            isOnExplorePage,
+                            inspection::toggleCode),
+                    new Command(
+                            "Show or hide the tabs",
+                            Feather.LAYOUT,
+                            List.of(Shortcut.TOGGLE_SIDEBAR.keys()),
+                            isOnExplorePage,
+                            inspection::toggleSidebar));
         }
 
         private static List<Command> createPlaybackCommands(

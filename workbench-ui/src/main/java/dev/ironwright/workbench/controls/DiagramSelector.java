@@ -83,6 +83,10 @@ public final class DiagramSelector extends HBox {
         }
     }
 
+    public void showLastDiagram() {
+        toggleGroup.selectToggle(toggleGroup.getToggles().getLast());
+    }
+
     public void showFirstDiagram() {
         toggleGroup.selectToggle(firstDiagramButton);
     }

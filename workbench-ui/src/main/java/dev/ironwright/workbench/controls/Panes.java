@@ -13,6 +13,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
 import java.util.BitSet;
+import java.util.List;
 import java.util.function.DoubleConsumer;
 
 /// Layout utilities shared by the workbench's views.
@@ -52,6 +53,16 @@ public final class Panes {
     public static void setShown(Node node, boolean visible) {
         node.setVisible(visible);
         node.setManaged(visible);
+    }
+
+    /// Replaces the items of a list one by one, so that those that remain keep their focus.
+    public static <T> void replaceItems(List<T> items, List<T> newItems) {
+        items.retainAll(newItems);
+        for (int i = 0; i < newItems.size(); i++) {
+            if (!items.contains(newItems.get(i))) {
+                items.add(i, newItems.get(i));
+            }
+        }
     }
 
     /// Moves the focus from a pane's control to the pane. Call it before replacing the controls,

@@ -8,7 +8,7 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.protocols.Values;
-import dev.ironwright.workbench.trace.ControlledTraceViewModel;
+import dev.ironwright.workbench.trace.TraceViewModel;
 import dev.ironwright.workbench.trace.model.RepeatedSteps;
 
 import java.util.ArrayList;
@@ -25,12 +25,12 @@ import java.util.Set;
 final class BackgroundSteps {
     private static final int MIN_RUN_LENGTH = 5;
 
-    private final ControlledTraceViewModel trace;
+    private final TraceViewModel trace;
     private final Set<Integer> expandedFirstSteps = new HashSet<>();
     private List<RepeatedSteps> runs = List.of();
     private int previousSelection;
 
-    BackgroundSteps(ControlledTraceViewModel trace) {
+    BackgroundSteps(TraceViewModel trace) {
         this.trace = trace;
         trace.hiddenActions().subscribe(this::update);
         trace.endsInFailureProperty().subscribe(this::update);
@@ -40,6 +40,10 @@ final class BackgroundSteps {
     void showPath(Trace path) {
         runs = findRuns(path, trace.sequenceDiagramProperty().get());
         expandedFirstSteps.retainAll(runs.stream().map(RepeatedSteps::firstStepIndex).toList());
+        followSelection();
+    }
+
+    void followSelection() {
         int selection = trace.selectedStateIndexProperty().get();
         boolean isSingleStep = Math.abs(selection - previousSelection) == 1;
         previousSelection = selection;
@@ -63,6 +67,9 @@ final class BackgroundSteps {
     }
 
     private void update() {
+        if (trace.displayedTraceProperty().get().isPresent()) {
+            return; // A trace of the checker has its own folding.
+        }
         boolean mayCollapse =
                 trace.hiddenActions().isEmpty() && !trace.endsInFailureProperty().get();
         trace.collapsedRuns.set(

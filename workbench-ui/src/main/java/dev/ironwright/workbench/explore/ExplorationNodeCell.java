@@ -72,7 +72,7 @@ final class ExplorationNodeCell extends TreeCell<VisitedRow> {
     private void showRow(VisitedRow row) {
         switch (row) {
             case VisitedRow.StateRow(var node) -> {
-                setGraphic(withDroppedBranches(createRow(node), node));
+                setGraphic(withVerdict(withDroppedBranches(createRow(node), node), node));
                 setTooltip(Buttons.createTooltip(tooltipText(node)));
             }
             case VisitedRow.CommandRow(var title, var stepNodes) -> {
@@ -90,6 +90,16 @@ final class ExplorationNodeCell extends TreeCell<VisitedRow> {
             case VisitedRow.RoleChangeRow(var node, var description) ->
                     showNumberedText(node, description, "visit-role");
         }
+    }
+
+    /// Adds the title of the checker's trace that ends in a state.
+    private Node withVerdict(Node row, ExplorationNode node) {
+        return viewModel
+                .explorationTree()
+                .flatMap(tree -> tree.checkedTraceEndingIn(node))
+                .<Node>map(
+                        it -> new VBox(row, styledLabel("Trace: " + it.title(), "visit-verdict")))
+                .orElse(row);
     }
 
     private HBox showNumberedText(ExplorationNode node, String text, String styleClass) {

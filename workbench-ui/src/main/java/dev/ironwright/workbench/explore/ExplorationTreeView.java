@@ -50,7 +50,7 @@ final class ExplorationTreeView extends VBox {
         getStyleClass().add("visits");
         treeView.setShowRoot(false);
         treeView.getStyleClass().addAll("visit-tree");
-        treeView.setAccessibleText("Visited");
+        treeView.setAccessibleText("Branches");
         treeView.setCellFactory(_ -> new ExplorationNodeCell(viewModel, nodesOnPath));
         treeView.setOnMouseClicked(event -> {
             if (event.getButton() == MouseButton.PRIMARY

@@ -67,10 +67,12 @@ final class ExploreStatusView extends HBox {
     private void refresh() {
         var node = viewModel.explorationTree().map(ExplorationTree::currentNode);
         var parts = new ArrayList<HBox>();
-        node.flatMap(it -> violation(it).or(() -> goals(it))).ifPresent(parts::add);
+        // On the checker's branch, the banner has the verdict.
+        var ownNode = node.filter(_ -> !viewModel.branches().isOnCheckedTrace());
+        ownNode.flatMap(it -> violation(it).or(() -> goals(it))).ifPresent(parts::add);
         message(node).ifPresent(parts::add);
         if (parts.isEmpty() && !isPresenting() && !isBesideGuide) {
-            node.map(ExploreStatusView::noViolation).ifPresent(parts::add);
+            ownNode.map(ExploreStatusView::noViolation).ifPresent(parts::add);
         }
         node.flatMap(ExploreStatusView::outsideBounds).ifPresent(parts::add);
         parts.stream().findFirst().ifPresent(it -> setHgrow(it, Priority.ALWAYS));

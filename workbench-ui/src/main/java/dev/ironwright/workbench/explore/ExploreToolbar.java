@@ -1,26 +1,20 @@
 package dev.ironwright.workbench.explore;
 
-import dev.ironwright.protocols.internal.ModelArgument;
+import atlantafx.base.theme.Styles;
+
 import dev.ironwright.reports.TraceTree;
 import dev.ironwright.workbench.controls.Buttons;
-import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.explore.tree.ExplorationHistory;
 import dev.ironwright.workbench.platform.Shortcut;
-import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.services.InteractiveExplorer.SearchTarget;
-import dev.ironwright.workbench.services.LibraryEntry;
-import dev.ironwright.workbench.theme.Icons;
 
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
-import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
-import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
-import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 
 import org.kordamp.ikonli.feather.Feather;
@@ -28,121 +22,129 @@ import org.kordamp.ikonli.feather.Feather;
 import java.util.List;
 import java.util.Locale;
 
-/// The Explore page's toolbar: navigation, undo, shortest-path search and scenario files.
+/// The Explore page's toolbar: what is shown, the position, playback, and the side columns.
 final class ExploreToolbar extends HBox {
 
     private static final int MAX_INITIAL_STATES_SHOWN = 200;
 
-    /// Below these widths, the two menus show only their icons.
-    private static final double MIN_WIDTH_FOR_SHORTEST_PATH_LABEL = 1400;
-
-    private static final double MIN_WIDTH_FOR_SCENARIOS_LABEL = 1050;
-
     /// A fixed width keeps the buttons in place while the state number grows.
-    private static final double POSITION_LABEL_WIDTH = 118;
+    private static final double POSITION_LABEL_WIDTH = 112;
 
     private final ExploreViewModel viewModel;
-    private final Label modelNameLabel = Panes.headingLabel("");
     private final Label positionLabel = new Label();
     private final MenuButton initialStateMenu = new MenuButton("Initial state");
+    private final Button firstButton;
     private final Button backButton;
     private final Button forwardButton;
-    private final Button restartButton;
-    private final Button undoButton;
-    private final Button redoButton;
-    private final MenuButton explorationsMenu;
-    private final PresentationViewModel presentation;
+    private final Button lastButton;
+    private final Button returnLink;
 
-    ExploreToolbar(
-            ExploreViewModel viewModel,
-            PresentationViewModel presentation,
-            FileChoosers fileChoosers,
-            ObservableValue<List<LibraryEntry>> libraryEntries,
-            ExploreContext context) {
+    ExploreToolbar(ExploreViewModel viewModel, ExplorationMenu explorationMenu, MoreMenu moreMenu) {
         this.viewModel = viewModel;
-        this.presentation = presentation;
         getStyleClass().addAll("pane-head", "explore-head");
         setAlignment(Pos.CENTER_LEFT);
-        restartButton =
-                Buttons.iconButton(
+        setMinWidth(0);
+        var branches = viewModel.branches();
+        firstButton =
+                iconButton(
+                        "explore-restart",
                         Feather.SKIP_BACK,
-                        "Back to the initial state",
+                        "First state (Home)",
                         viewModel::goToInitialState);
         backButton =
-                Buttons.iconButton(
-                        Feather.CHEVRON_LEFT,
-                        Shortcut.STEP_BACK.label("Step back"),
-                        presentation::goBack);
+                iconButton(
+                        "explore-back", Feather.CHEVRON_LEFT, "Step back (Left)", branches::goBack);
         forwardButton =
-                Buttons.iconButton(
+                iconButton(
+                        "explore-forward",
                         Feather.CHEVRON_RIGHT,
-                        Shortcut.STEP_FORWARD.label("Step forward"),
-                        presentation::goForward);
-        undoButton =
-                Buttons.iconButton(
-                        Feather.CORNER_UP_LEFT, Shortcut.UNDO.label("Undo"), viewModel::undo);
-        redoButton =
-                Buttons.iconButton(
-                        Feather.CORNER_UP_RIGHT, Shortcut.REDO.label("Redo"), viewModel::redo);
-        explorationsMenu = createExplorationsMenu();
-        modelNameLabel.setMinWidth(0);
+                        "Step forward (Right)",
+                        branches::goForward);
+        lastButton =
+                iconButton(
+                        "explore-last",
+                        Feather.SKIP_FORWARD,
+                        "Last state (End)",
+                        branches::goToLastState);
+        returnLink = createReturnLink();
+        positionLabel.setId("explore-position");
         positionLabel.getStyleClass().add("badge-quiet");
         positionLabel.setMinWidth(USE_PREF_SIZE);
         positionLabel.setPrefWidth(POSITION_LABEL_WIDTH);
         initialStateMenu.getStyleClass().add("small");
         initialStateMenu.setOnShowing(_ -> fillInitialStateMenu());
+        var inspection = viewModel.inspection();
         getChildren()
                 .addAll(
-                        modelNameLabel,
-                        restartButton,
+                        explorationMenu,
+                        firstButton,
                         backButton,
                         forwardButton,
-                        undoButton,
-                        redoButton,
+                        lastButton,
                         positionLabel,
                         new PlaybackBar(viewModel.playback()),
                         createNetworkButton(),
                         initialStateMenu,
                         Panes.spacer(),
-                        explorationsMenu,
-                        createSearchAndScenarioBar(
-                                context.searchFromHereCommand(),
-                                createScenarioMenu(fileChoosers, libraryEntries)),
-                        createSaveButton(fileChoosers),
-                        Buttons.iconButton(
-                                Feather.ROTATE_CCW,
-                                "Restart with the current model and bounds",
-                                context.onRestart()),
+                        returnLink,
+                        createShortestPathMenu(),
+                        moreMenu,
+                        columnButton(
+                                "Tabs",
+                                Shortcut.TOGGLE_SIDEBAR,
+                                inspection.showsSidebarProperty(),
+                                inspection::toggleSidebar),
+                        columnButton(
+                                "Code",
+                                Shortcut.TOGGLE_CODE,
+                                viewModel.traceViewModel().showsCodeProperty(),
+                                inspection::toggleCode),
                         createLeaveButton());
-        assignIds();
-        subscribeToChanges();
-    }
 
-    private void assignIds() {
-        undoButton.setId("explore-undo");
-        redoButton.setId("explore-redo");
-        restartButton.setId("explore-restart");
-        backButton.setId("explore-back");
-        forwardButton.setId("explore-forward");
-    }
-
-    private void subscribeToChanges() {
         viewModel.scenario().questions().openedScenarioProperty().subscribe(this::updateControls);
         viewModel.positionChangeCountProperty().subscribe(_ -> updateControls());
         viewModel
                 .initialStatesProperty()
-                .subscribe(initialStates ->
-                        Panes.setShown(initialStateMenu, initialStates.size() > 1));
-        updateControls();
+                .subscribe(states -> Panes.setShown(initialStateMenu, states.size() > 1));
+    }
+
+    private Button createReturnLink() {
+        var link = Buttons.linkButton("Back to the trace", viewModel.branches()::returnToTrace);
+        link.setId("return-to-trace");
+        link.setMinWidth(0);
+        Buttons.setHelpText(
+                link,
+                Shortcut.LATEST_TRACE.label("Return to the checker's branch. Your steps remain"));
+        return link;
+    }
+
+    private static Button iconButton(String id, Feather icon, String help, Runnable action) {
+        var button = Buttons.iconButton(icon, help, action);
+        button.setId(id);
+        return button;
+    }
+
+    private static ToggleButton columnButton(
+            String name, Shortcut shortcut, ObservableValue<Boolean> isShown, Runnable toggle) {
+        var lowerCaseName = name.toLowerCase(Locale.ROOT);
+        var button = new ToggleButton(name);
+        button.setId("show-" + lowerCaseName);
+        button.getStyleClass().addAll(Styles.FLAT, "heading", "diagram-choice");
+        button.setMinWidth(USE_PREF_SIZE);
+        button.setOnAction(_ -> toggle.run());
+        Buttons.setHelpText(button, shortcut.label("Show or hide the " + lowerCaseName));
+        isShown.subscribe(button::setSelected);
+        return button;
     }
 
     private Button createNetworkButton() {
-        var button =
-                Buttons.iconButton(
-                        Feather.SCISSORS,
-                        Shortcut.EDIT_NETWORK.label("Partition the hosts or cut a link"),
-                        viewModel.network()::toggleEditor);
+        var button = new Button("Partition");
         button.setId("edit-network");
+        button.getStyleClass().add("head-button");
+        button.setMinWidth(USE_PREF_SIZE);
+        button.setOnAction(_ -> viewModel.network().toggleEditor());
+        Buttons.setHelpText(
+                button, Shortcut.EDIT_NETWORK.label("Partition the hosts or cut a link"));
         return button;
     }
 
@@ -158,97 +160,32 @@ final class ExploreToolbar extends HBox {
         return leaveButton;
     }
 
-    private HBox createSearchAndScenarioBar(Command searchCommand, MenuButton scenariosMenu) {
-        var shortestPathMenu = createShortestPathMenu();
-        var searchFromHereButton = searchFromHereButton(searchCommand);
-        Runnable updateVisibility =
-                () -> {
-                    boolean canSearch =
-                            !viewModel.isSearchDisabled()
-                                    && !viewModel.presentationModeProperty().get();
-                    Panes.setShown(shortestPathMenu, canSearch);
-                    Panes.setShown(searchFromHereButton, canSearch);
-                };
-        viewModel.presentationModeProperty().subscribe((_, _) -> updateVisibility.run());
-        viewModel.bugHuntModeProperty().subscribe(_ -> updateVisibility.run());
-        viewModel
-                .scenario()
-                .questions()
-                .openedScenarioProperty()
-                .subscribe(_ -> updateVisibility.run());
-        showLabelFromWidth(shortestPathMenu, MIN_WIDTH_FOR_SHORTEST_PATH_LABEL);
-        showLabelFromWidth(scenariosMenu, MIN_WIDTH_FOR_SCENARIOS_LABEL);
-        var buttonBar = new HBox(4, searchFromHereButton, shortestPathMenu, scenariosMenu);
-        buttonBar.setAlignment(Pos.CENTER_LEFT);
-        return buttonBar;
-    }
-
-    private void showLabelFromWidth(MenuButton menu, double minToolbarWidth) {
-        widthProperty()
-                .subscribe(width ->
-                        menu.setContentDisplay(
-                                width.doubleValue() < minToolbarWidth
-                                        ? ContentDisplay.GRAPHIC_ONLY
-                                        : ContentDisplay.LEFT));
-    }
-
     private void updateControls() {
         var tree = viewModel.explorationTree();
-        modelNameLabel.setText(
-                viewModel
-                        .configuredModel()
-                        .map(configuredModel -> configuredModel.name())
-                        .orElse(""));
+        var presentation = viewModel.presentation();
         positionLabel.setText(
-                tree.map(currentTree ->
+                tree.map(it ->
                                 "State %s of %s"
                                         .formatted(
-                                                TraceTree.displayNumber(
-                                                        currentTree.currentNode().depth()),
-                                                presentation.pathLength(currentTree)))
+                                                TraceTree.displayNumber(it.currentNode().depth()),
+                                                presentation.pathLength(it)))
                         .orElse(""));
-        boolean atRoot =
-                tree.filter(currentTree -> currentTree.currentNode().parent().isPresent())
-                        .isEmpty();
-        restartButton.setDisable(atRoot);
-        backButton.setDisable(atRoot);
-        undoButton.setDisable(!viewModel.explorationHistory().canUndo());
-        redoButton.setDisable(!viewModel.explorationHistory().canRedo());
-        Panes.setShown(
-                explorationsMenu, viewModel.explorationHistory().explorationLocations().size() > 1);
-        forwardButton.setDisable(!presentation.canGoForward());
+        boolean atRoot = tree.flatMap(it -> it.currentNode().parent()).isEmpty();
+        setDisabled(firstButton, atRoot);
+        setDisabled(backButton, atRoot);
+        setDisabled(forwardButton, !presentation.canGoForward());
+        setDisabled(lastButton, tree.flatMap(it -> it.currentNode().lastVisitedChild()).isEmpty());
+        boolean hasLeftTrace = viewModel.branches().leftTrace().isPresent();
+        setDisabled(returnLink, !hasLeftTrace);
+        Panes.setShown(returnLink, hasLeftTrace);
     }
 
-    private MenuButton createExplorationsMenu() {
-        var menu = createMenuButton("", Feather.LAYERS, "explorations");
-        menu.setTooltip(Buttons.createTooltip("Switch to another exploration"));
-        menu.getItems().add(disabledMenuItem(""));
-        menu.setOnShowing(_ ->
-                menu.getItems()
-                        .setAll(
-                                viewModel.explorationHistory().explorationLocations().stream()
-                                        .map(location ->
-                                                createMenuItem(
-                                                        menuLabel(location),
-                                                        () -> viewModel.restorePosition(location)))
-                                        .toList()));
-        return menu;
-    }
-
-    private String menuLabel(ExplorationHistory.Location location) {
-        var tree = location.session().tree();
-        var isCurrentExploration = viewModel.explorationTree().filter(tree::equals).isPresent();
-        var title =
-                isCurrentExploration
-                        ? viewModel.scenario().titleProperty().get()
-                        : viewModel.scenario().titleOf(tree);
-        return String.format(
-                Locale.ROOT,
-                "%s%s: %,d visited%s",
-                location.session().configuredModel().name(),
-                title.isBlank() ? "" : ", " + title,
-                tree.nodeCount(),
-                isCurrentExploration ? " (shown)" : "");
+    /// Keeps the focus on the page, so that its keys still work.
+    private void setDisabled(Button button, boolean isDisabled) {
+        if (isDisabled && button.isFocused()) {
+            requestFocus();
+        }
+        button.setDisable(isDisabled);
     }
 
     private void fillInitialStateMenu() {
@@ -262,7 +199,7 @@ final class ExploreToolbar extends HBox {
             initialStateMenu
                     .getItems()
                     .add(
-                            createMenuItem(
+                            MenuItems.of(
                                     stateLabels.get(i),
                                     () -> viewModel.goToInitialState(stateIndex)));
         }
@@ -278,34 +215,36 @@ final class ExploreToolbar extends HBox {
         }
     }
 
-    private static Button searchFromHereButton(Command searchCommand) {
-        var button = searchCommand.createButton();
-        button.setGraphic(null);
-        button.getStyleClass().add("head-button");
-        button.setId("search-from-here");
-        return button;
-    }
-
     private MenuButton createShortestPathMenu() {
-        var menu = createMenuButton("Shortest path to…", Feather.FAST_FORWARD, "ways");
-        menu.setTooltip(
-                Buttons.createTooltip(
-                        "Find the shortest path from this state to a goal or violation"));
+        var menu = new MenuButton("Shortest path to…");
+        menu.setId("ways");
+        menu.getStyleClass().addAll("small", "head-menu");
+        menu.setMinWidth(0);
         menu.setOnShowing(_ -> menu.getItems().setAll(searchTargetItems()));
         // A menu without entries does not open, and so would never be filled.
-        menu.getItems().add(disabledMenuItem(""));
+        menu.getItems().add(MenuItems.disabled(""));
+        List.<ObservableValue<?>>of(
+                        viewModel.presentationModeProperty(),
+                        viewModel.bugHuntModeProperty(),
+                        viewModel.scenario().questions().openedScenarioProperty())
+                .forEach(it ->
+                        it.subscribe(_ ->
+                                Panes.setShown(
+                                        menu,
+                                        !viewModel.isSearchDisabled()
+                                                && !viewModel.presentationModeProperty().get())));
         return menu;
     }
 
     private List<MenuItem> searchTargetItems() {
         var searchTargets = viewModel.shortestPath().searchTargets();
         if (searchTargets.isEmpty()) {
-            return List.of(disabledMenuItem("The model has neither goals nor claims"));
+            return List.of(MenuItems.disabled("The model has neither goals nor claims"));
         }
         return MenuFilter.withFilterField(
                 searchTargets.stream()
                         .map(searchTarget ->
-                                createMenuItem(
+                                MenuItems.of(
                                         menuLabel(searchTarget),
                                         () -> viewModel.shortestPath().startSearch(searchTarget)))
                         .toList());
@@ -317,97 +256,5 @@ final class ExploreToolbar extends HBox {
             case SearchTarget.Violation(var claimName) -> "a violation of " + claimName;
             case SearchTarget.AnyViolation _ -> "a violation of any claim";
         };
-    }
-
-    private MenuButton createScenarioMenu(
-            FileChoosers fileChoosers, ObservableValue<List<LibraryEntry>> libraryEntries) {
-        var menu = createMenuButton("Scenarios", Feather.BOOK_OPEN, "scenarios");
-        menu.setTooltip(Buttons.createTooltip("Open a scenario and explore from any of its steps"));
-        menu.getItems().add(disabledMenuItem(""));
-        menu.setOnShowing(_ -> {
-            menu.getItems()
-                    .setAll(
-                            createMenuItem(
-                                    "Open a file…",
-                                    () ->
-                                            fileChoosers
-                                                    .chooseScenario()
-                                                    .ifPresent(
-                                                            viewModel.scenario()::openScenario)));
-            addLibraryScenarios(menu, libraryEntries.getValue());
-        });
-        return menu;
-    }
-
-    /// Adds the current protocol's scenarios to the menu, then a submenu for each other
-    /// protocol.
-    private void addLibraryScenarios(MenuButton menu, List<LibraryEntry> libraryEntries) {
-        var currentProtocol =
-                viewModel
-                        .configuredModel()
-                        .map(it -> ModelArgument.split(it.modelNameOrPath()).location())
-                        .orElse("");
-        var protocolsWithScenarios =
-                libraryEntries.stream()
-                        .filter(protocol -> !protocol.scenarios().isEmpty())
-                        .toList();
-        if (!protocolsWithScenarios.isEmpty()) {
-            menu.getItems().add(new SeparatorMenuItem());
-        }
-        protocolsWithScenarios.stream()
-                .filter(protocol -> protocol.name().equals(currentProtocol))
-                .forEach(protocol -> menu.getItems().addAll(scenarioMenuItems(protocol)));
-        protocolsWithScenarios.stream()
-                .filter(protocol -> !protocol.name().equals(currentProtocol))
-                .forEach(protocol -> {
-                    var submenu = new Menu(protocol.name());
-                    submenu.getItems().addAll(scenarioMenuItems(protocol));
-                    menu.getItems().add(submenu);
-                });
-    }
-
-    private List<MenuItem> scenarioMenuItems(LibraryEntry protocol) {
-        return protocol.scenarios().stream()
-                .map(scenario ->
-                        createMenuItem(
-                                scenario.title(),
-                                () ->
-                                        viewModel
-                                                .scenario()
-                                                .openScenario(
-                                                        scenario.name(), scenario.sourceText())))
-                .toList();
-    }
-
-    private Button createSaveButton(FileChoosers fileChoosers) {
-        var button =
-                Buttons.iconButton(
-                        Feather.SAVE,
-                        "Save all branches as a scenario",
-                        () -> viewModel.scenario().saveAs(fileChoosers));
-        button.setId("save-scenario");
-        return button;
-    }
-
-    private static MenuButton createMenuButton(String text, Feather icon, String id) {
-        var menu = new MenuButton(text, Icons.of(icon));
-        menu.setId(id);
-        menu.getStyleClass().addAll("small", "head-menu");
-        menu.setMinWidth(USE_PREF_SIZE);
-        return menu;
-    }
-
-    private static MenuItem disabledMenuItem(String text) {
-        var menuItem = new MenuItem(text);
-        menuItem.setDisable(true);
-        return menuItem;
-    }
-
-    private static MenuItem createMenuItem(String text, Runnable action) {
-        var menuItem = new MenuItem(text);
-        // An underscore is part of a name, not a mnemonic.
-        menuItem.setMnemonicParsing(false);
-        menuItem.setOnAction(_ -> action.run());
-        return menuItem;
     }
 }

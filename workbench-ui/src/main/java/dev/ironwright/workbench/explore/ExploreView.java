@@ -1,36 +1,26 @@
 package dev.ironwright.workbench.explore;
 
-import dev.ironwright.workbench.controls.DiagramSelector;
-import dev.ironwright.workbench.controls.DiagramSelector.Diagram;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.PlaceholderPane;
-import dev.ironwright.workbench.explore.hosts.ActionListView;
 import dev.ironwright.workbench.explore.hosts.HostsView;
 import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.services.LibraryEntry;
 import dev.ironwright.workbench.theme.Palette;
-import dev.ironwright.workbench.trace.WatchListView;
-import dev.ironwright.workbench.trace.detail.ProofChainsView;
-import dev.ironwright.workbench.trace.detail.ProofChainsViewModel;
-import dev.ironwright.workbench.trace.detail.StateView;
-import dev.ironwright.workbench.trace.detail.StepCodeView;
+import dev.ironwright.workbench.trace.ComparisonView;
+import dev.ironwright.workbench.trace.CorrectionBar;
+import dev.ironwright.workbench.trace.StallBar;
+import dev.ironwright.workbench.trace.detail.TraceCodePane;
 import dev.ironwright.workbench.trace.detail.ValueOriginBar;
-import dev.ironwright.workbench.trace.model.FieldDiff;
-import dev.ironwright.workbench.trace.sequence.HostVisibilityMenu;
-import dev.ironwright.workbench.trace.sequence.SequenceDiagramView;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.application.Platform;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.SplitPane;
-import javafx.scene.control.Tab;
-import javafx.scene.control.TabPane;
 import javafx.scene.control.TextArea;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
@@ -40,43 +30,49 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/// The Explore page, where the user steps through a model by clicking hosts, packets and actions.
+/// The Explore page, which shows one branch of an exploration. The user steps through it, and
+/// leaves it by clicking a host, a packet or an action.
+///
+/// From top to bottom, the page has a toolbar, bars, three columns and a line of status. The
+/// columns are the tabs, the hosts above the diagram, and the code.
 public final class ExploreView extends StackPane {
-    private static final double SIDEBAR_WIDTH_FRACTION = 0.23;
+
+    private static final PseudoClass PRESENTING = PseudoClass.getPseudoClass("presenting");
+    private static final PseudoClass CHECKED = PseudoClass.getPseudoClass("checked");
+    private static final PseudoClass VIOLATED = PseudoClass.getPseudoClass("violated");
+    private static final PseudoClass NOT_INDUCTIVE = PseudoClass.getPseudoClass("not-inductive");
+
+    private static final double SIDE_FRACTION = 0.21;
+    private static final double CODE_FRACTION = 0.31;
 
     /// The height that the hosts leave for the diagram and its header, if they form one row.
     private static final double DIAGRAM_HEIGHT = 370;
 
     private final ExploreViewModel viewModel;
-    private final ActionListView actionListView;
-    private final Node questionPane =
-            new PlaceholderPane(
-                    Feather.HELP_CIRCLE,
-                    "This scenario has questions",
-                    "Click Next or press Page Down. You can take your own steps after the last"
-                            + " answer.");
-    private final HostsView hostsView;
     private final PresentationViewModel presentation;
+    private final HostsView hostsView;
+    private final DiagramPane diagramPane;
+    private final ExploreSidebar sidebar;
     private final PresentationPane presentationPane;
     private final CaptionPane captionPane;
     private final ExploreStatusView statusView;
     private final VBox statusSlot = new VBox();
-
-    private final TabPane detailTabs;
-    private final StackPane actionsPane = new StackPane();
-    private final SplitPane sidebar = Panes.verticalSplit();
-    private final SplitPane detailsSplit = new SplitPane();
     private final SplitPane centreSplit = Panes.verticalSplit();
-    private final SplitPane columnsSplit = new SplitPane();
+
+    /// The bars between the toolbar and the columns, each shown only while it has a message.
+    private final VBox topBars = new VBox();
+
+    /// The middle column. Its last child has the hosts and the diagram, and takes the spare height.
     private final VBox centre = new VBox();
+
+    private final VBox bottomBars = new VBox();
+    private final SideColumns columns = new SideColumns(centre);
 
     /// The greatest height that the hosts have needed, which keeps the diagram in place.
     private double reservedHostsHeight;
 
     private boolean dividersPositioned;
-    private double sidebarFraction = SIDEBAR_WIDTH_FRACTION;
 
     public ExploreView(
             ExploreViewModel viewModel,
@@ -86,50 +82,64 @@ public final class ExploreView extends StackPane {
             ExploreContext context) {
         this.viewModel = viewModel;
         getStyleClass().add("explore");
-        actionListView = new ActionListView(viewModel.actionList());
-
         presentation = viewModel.presentation();
         captionPane = new CaptionPane(viewModel);
         statusView = new ExploreStatusView(viewModel, context);
-        statusSlot.setMinHeight(USE_PREF_SIZE);
         showStatusIn(Optional.empty());
         hostsView = new HostsView(viewModel.hosts(), palette);
+        diagramPane = new DiagramPane(viewModel, palette, context);
+        hostsView
+                .columnsProperty()
+                .subscribe(it -> Platform.runLater(() -> diagramPane.sequenceView().alignWith(it)));
         fitDividerToHosts();
-        detailTabs = createDetailTabs();
+        sidebar = new ExploreSidebar(viewModel, context.views());
         presentationPane = new PresentationPane(hostsView);
-        VBox.setVgrow(centreSplit, Priority.ALWAYS);
-        sidebar.getItems().setAll(actionsPane, detailTabs);
+        arrangePanesByMode();
+        arrangeColumns();
 
-        detailsSplit.setMinHeight(90);
-        arrangePanesByMode(palette, context);
-        columnsSplit.getItems().setAll(sidebar, centre);
-        keepSidebarFraction();
+        var toolbar =
+                new ExploreToolbar(
+                        viewModel,
+                        new ExplorationMenu(viewModel, fileChoosers, libraryEntries),
+                        new MoreMenu(viewModel, fileChoosers, context, sidebar, diagramPane));
+        topBars.getChildren()
+                .addAll(context.views().hintBar(), new StallBar(viewModel.traceViewModel()));
+        List.of(topBars, bottomBars, statusSlot).forEach(it -> it.setMinHeight(USE_PREF_SIZE));
+        getChildren().add(new VBox(toolbar, topBars, createContent(context), bottomBars));
+
+        addEventFilter(KeyEvent.KEY_PRESSED, this::turnPage);
+        addEventFilter(KeyEvent.KEY_PRESSED, new StepKeys(viewModel));
+        viewModel.traceViewModel().displayedTraceProperty().subscribe(this::showOutcome);
+    }
+
+    private void showOutcome(Optional<DisplayedTrace> trace) {
+        var outcome = trace.map(DisplayedTrace::outcome).orElse(null);
+        pseudoClassStateChanged(CHECKED, trace.isPresent());
+        pseudoClassStateChanged(VIOLATED, outcome == DisplayedTrace.TraceOutcome.VIOLATED);
+        pseudoClassStateChanged(
+                NOT_INDUCTIVE, outcome == DisplayedTrace.TraceOutcome.NOT_INDUCTIVE);
+    }
+
+    /// Returns the columns, or a placeholder while there is nothing to explore.
+    private Node createContent(ExploreContext context) {
         var placeholder =
                 new PlaceholderPane(
                         Feather.COMPASS,
                         "No model to explore",
-                        "Open a protocol from the library to step through it, or open a scenario"
-                                + " and continue from any of its steps.");
+                        "Open a protocol or a scenario to step through it. The counterexamples of"
+                                + " a check (F5) also appear here.");
         var loadingPane =
                 new PlaceholderPane(Feather.LOADER, "Opening…", "The model is being loaded.");
-        var contentStack = new StackPane(placeholder, loadingPane, columnsSplit, presentationPane);
-        VBox.setVgrow(contentStack, Priority.ALWAYS);
-        getChildren()
-                .add(
-                        new VBox(
-                                new ExploreToolbar(
-                                        viewModel,
-                                        presentation,
-                                        fileChoosers,
-                                        libraryEntries,
-                                        context),
-                                contentStack));
+        var content = new StackPane(placeholder, loadingPane, columns);
+        content.setMinHeight(0);
+        content.setPrefHeight(0);
+        VBox.setVgrow(content, Priority.ALWAYS);
         Runnable updateVisibility =
                 () -> {
-                    var hasContent = hasContent();
-                    Panes.setShown(columnsSplit, hasContent && !isPresenting());
-                    Panes.setShown(presentationPane, hasContent && isPresenting());
+                    boolean hasContent = hasContent();
                     boolean isLoading = viewModel.isOpen() || context.isModelOpening().getValue();
+                    Panes.setShown(columns, hasContent);
+                    Panes.setShown(bottomBars, hasContent);
                     Panes.setShown(loadingPane, !hasContent && isLoading);
                     Panes.setShown(placeholder, !hasContent && !isLoading);
                     updateLayout();
@@ -140,39 +150,67 @@ public final class ExploreView extends StackPane {
         viewModel.scenario().questions().openedScenarioProperty().subscribe(updateVisibility);
         viewModel.scenario().statusMessageProperty().subscribe(updateVisibility);
         context.isModelOpening().subscribe(_ -> updateVisibility.run());
+        return content;
+    }
+
+    /// Folds and unfolds the side columns. While two traces are compared, the state of the second
+    /// one replaces the code.
+    private void arrangeColumns() {
+        var trace = viewModel.traceViewModel();
+        var showsSidebar = viewModel.inspection().showsSidebarProperty();
+        var codeBars =
+                new VBox(new ValueOriginBar(trace.valueOrigins(), this), new CorrectionBar(trace));
+        var codePane = new TraceCodePane(trace.codeViewModel(), trace.valueOrigins(), codeBars);
+        var otherState = ComparisonView.createStateTabs(trace);
+        columns.setFraction(sidebar, SIDE_FRACTION);
+        columns.setFraction(otherState, SIDE_FRACTION);
+        columns.setFraction(codePane, CODE_FRACTION);
+        Runnable update =
+                () -> {
+                    boolean showsCode = trace.showsCodeProperty().get();
+                    columns.show(
+                            Optional.<Node>of(sidebar).filter(_ -> showsSidebar.get()),
+                            trace.isComparing().getValue()
+                                    ? Optional.of(otherState)
+                                    : Optional.<Node>of(codePane).filter(_ -> showsCode));
+                    trace.codeViewModel().setVisible(showsCode && isVisible());
+                };
+        List.of(showsSidebar, trace.showsCodeProperty(), trace.isComparing(), visibleProperty())
+                .forEach(it -> it.subscribe(_ -> update.run()));
+        // A followed value leads to a statement, which only the code shows.
+        trace.valueOrigins()
+                .originProperty()
+                .subscribe(origin -> origin.ifPresent(_ -> trace.showsCodeProperty().set(true)));
     }
 
     /// Lays out the panes that appear both in presentation mode and in normal mode, and
     /// rearranges them whenever the mode changes.
-    private void arrangePanesByMode(ObservableValue<Palette> palette, ExploreContext context) {
-
+    private void arrangePanesByMode() {
         var networkBar = new NetworkBar(viewModel);
-        var sequenceView = new SequenceDiagramView(viewModel.traceViewModel(), palette);
-        hostsView
-                .columnsProperty()
-                .subscribe(it -> Platform.runLater(() -> sequenceView.alignWith(it)));
-        var diagramPane = createDiagramPane(sequenceView, context.alternativeDiagrams());
         var hostsHolder = new StackPane();
         var diagramHolder = new StackPane();
+        diagramHolder.setMinHeight(90);
         SplitPane.setResizableWithParent(hostsHolder, false);
-        detailsSplit.getItems().setAll(diagramHolder);
-        showDifferenceWhileComparing();
-        centreSplit.getItems().setAll(hostsHolder, detailsSplit);
-        addEventFilter(KeyEvent.KEY_PRESSED, this::turnPage);
+        centreSplit.getItems().setAll(hostsHolder, diagramHolder);
+        var stage = new StackPane(centreSplit, presentationPane);
+        VBox.setVgrow(stage, Priority.ALWAYS);
+        centre.setMinWidth(0);
+        centre.getChildren().add(stage);
         var presentationKeys = new PresentationKeys(presentation);
         viewModel
                 .presentationModeProperty()
                 .subscribe(isPresenting -> {
-                    pseudoClassStateChanged(PseudoClass.getPseudoClass("presenting"), isPresenting);
+                    pseudoClassStateChanged(PRESENTING, isPresenting);
+                    Panes.setShown(centreSplit, !isPresenting);
+                    Panes.setShown(presentationPane, isPresenting);
                     if (isPresenting) {
                         presentationPane.adoptNodes(
                                 diagramPane, networkBar, statusSlot, captionPane);
                         addEventFilter(KeyEvent.KEY_PRESSED, presentationKeys);
                     } else {
                         hostsHolder.getChildren().setAll(hostsView);
-                        centre.getChildren()
-                                .setAll(centreSplit, captionPane, networkBar, statusSlot);
                         diagramHolder.getChildren().setAll(diagramPane);
+                        bottomBars.getChildren().setAll(captionPane, networkBar, statusSlot);
                         removeEventFilter(KeyEvent.KEY_PRESSED, presentationKeys);
                     }
                 });
@@ -190,22 +228,6 @@ public final class ExploreView extends StackPane {
         if (event.getCode() == KeyCode.PAGE_DOWN || event.getCode() == KeyCode.PAGE_UP) {
             new PresentationKeys(presentation).handle(event);
         }
-    }
-
-    private void showDifferenceWhileComparing() {
-        var differencePane = new StateDifferencePane(viewModel);
-        viewModel
-                .inspection()
-                .comparedNodeProperty()
-                .map(Optional::isPresent)
-                .subscribe(isComparing -> {
-                    if (isComparing) {
-                        detailsSplit.getItems().add(differencePane);
-                        detailsSplit.setDividerPositions(0.42);
-                    } else {
-                        detailsSplit.getItems().remove(differencePane);
-                    }
-                });
     }
 
     private boolean isPresenting() {
@@ -242,22 +264,21 @@ public final class ExploreView extends StackPane {
     /// Takes the focus, so that keys work at once.
     public void takeFocus() {
         if (!isPresenting()) {
-            actionListView.takeFocus();
+            requestFocus();
+            diagramPane.takeFocus();
         }
         updateLayout();
     }
 
-    /// Hides the list of actions while a quiz question is open, because their effects would answer
-    /// it. Also updates the focus, and positions the dividers when the view is first
-    /// shown.
+    /// Moves the focus to the field that finds steps.
+    public void focusStepSearch() {
+        sidebar.focusStepSearch();
+    }
+
+    /// Updates the focus, and positions the dividers when the view is first shown.
     private void updateLayout() {
-        boolean showsQuestion = viewModel.scenario().questions().currentQuestion().isPresent();
-        var sidePanes = List.<Node>of(showsQuestion ? questionPane : actionListView);
-        if (!actionsPane.getChildren().equals(sidePanes)) {
-            actionsPane.getChildren().setAll(sidePanes);
-        }
         focusSlide();
-        if (!dividersPositioned && getScene() != null && columnsSplit.isVisible()) {
+        if (!dividersPositioned && getScene() != null && columns.isVisible()) {
             dividersPositioned = true;
             // A split pane sets its own positions in the first layout of a new item.
             Panes.runAfterLayout(this, () -> Panes.runAfterLayout(this, this::positionDividers));
@@ -265,26 +286,8 @@ public final class ExploreView extends StackPane {
     }
 
     private void positionDividers() {
-
-        columnsSplit.setDividerPositions(sidebarFraction);
-        sidebar.setDividerPositions(0.45);
+        columns.positionDividers();
         positionHostsDivider();
-    }
-
-    /// A split pane gives half of any new width to the sidebar, even if the sidebar did not shrink
-    /// before. The sidebar would thus grow until the hosts' cards no longer fit in one row.
-    private void keepSidebarFraction() {
-        columnsSplit
-                .getDividers()
-                .getFirst()
-                .positionProperty()
-                .subscribe(position -> {
-                    if (columnsSplit.isPressed()) {
-                        sidebarFraction = position.doubleValue();
-                    }
-                });
-        Runnable restore = () -> columnsSplit.setDividerPositions(sidebarFraction);
-        columnsSplit.widthProperty().subscribe((_, _) -> Platform.runLater(restore));
     }
 
     private void fitDividerToHosts() {
@@ -305,101 +308,14 @@ public final class ExploreView extends StackPane {
                 Math.max(
                         reservedHostsHeight,
                         hostsView.getContent().prefHeight(hostsView.getWidth()) + 8);
+        // A trace of the checker is mostly read, so there the diagram takes precedence.
         double maxFraction =
-                hostsView.rowCountProperty().get() > 1
-                        ? 0.7
-                        : Math.max(0.42, 1 - DIAGRAM_HEIGHT / height);
+                viewModel.branches().isOnCheckedTrace()
+                        ? Math.max(0.3, 1 - DIAGRAM_HEIGHT / height)
+                        : hostsView.rowCountProperty().get() > 1
+                                ? 0.7
+                                : Math.max(0.42, 1 - DIAGRAM_HEIGHT / height);
         centreSplit.setDividerPositions(
-                Math.clamp(reservedHostsHeight / height, 0.25, maxFraction));
-    }
-
-    private VBox createDiagramPane(SequenceDiagramView sequenceView, List<Diagram> otherDiagrams) {
-        var codeDiagram =
-                new Diagram(
-                        "Code",
-                        codeDiagramVisible -> {
-                            codeDiagramVisible.subscribe(viewModel.inspection()::setCodeVisible);
-
-                            return new SplitPane(
-                                    StepCodeView.ofModel(
-                                            viewModel.inspection().codeViewModel(),
-                                            viewModel.inspection().valueOrigins()),
-                                    new StepCodeView(
-                                            "Generated code",
-                                            viewModel
-                                                    .inspection()
-                                                    .codeViewModel()
-                                                    .generatedCodeLocationProperty(),
-                                            100));
-                        });
-        var diagramSelector =
-                new DiagramSelector(
-                        "Sequence",
-                        sequenceView,
-                        Stream.concat(otherDiagrams.stream(), Stream.of(codeDiagram)).toList());
-        presentation.setOnLectureStart(diagramSelector::showFirstDiagram);
-        sequenceView.enableKeyboardScrolling();
-        var diagramButtons = sequenceView.createToolButtons();
-        viewModel
-                .traceViewModel()
-                .visibilityMenuRequestCountProperty()
-                .subscribe((_, _) -> HostVisibilityMenu.openIn(diagramButtons));
-        viewModel.presentationModeProperty().subscribe((_, _) -> sequenceView.resetZoom());
-        diagramSelector
-                .isFirstDiagramShown()
-                .subscribe(isActive -> Panes.setShown(diagramButtons, isActive));
-        var header = new HBox(diagramSelector, Panes.spacer(), diagramButtons);
-        header.setAlignment(Pos.CENTER_LEFT);
-        header.getStyleClass().add("pane-head");
-        viewModel
-                .presentationModeProperty()
-                .subscribe(isActive -> Panes.setShown(header, !isActive));
-        var originBar = new ValueOriginBar(viewModel.inspection().valueOrigins(), this);
-        return new VBox(header, originBar, diagramSelector.diagramStack());
-    }
-
-    private TabPane createDetailTabs() {
-        var watchList = viewModel.inspection().watchList();
-        var stateView = new StateView(viewModel.traceViewModel(), watchList);
-        VBox.setVgrow(stateView, Priority.ALWAYS);
-        var packetsTab = new Tab("Packets", new PacketsPane(viewModel));
-        var chainsTab = new Tab("Chains", new ProofChainsView(viewModel.proofChains()));
-        chainsTab.selectedProperty().subscribe(viewModel.proofChains()::setVisible);
-        var tabPane =
-                new TabPane(
-                        new Tab("Visited", new ExplorationTreeView(viewModel)),
-                        new Tab(
-                                "State",
-                                new VBox(
-                                        new WatchListView(viewModel.traceViewModel(), watchList),
-                                        stateView)),
-                        packetsTab,
-                        new Tab("Scenario", new ScenarioFormView(viewModel)));
-        viewModel
-                .proofChains()
-                .statusProperty()
-                .map(it -> !(it instanceof ProofChainsViewModel.EvaluationStatus.NoChains))
-                .subscribe(hasChains -> {
-                    if (hasChains) {
-                        tabPane.getTabs().add(chainsTab);
-                    } else {
-                        tabPane.getTabs().remove(chainsTab);
-                    }
-                });
-        tabPane.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
-        tabPane.getStyleClass().addAll("state-tabs", "explore-tabs");
-        tabPane.setMinWidth(280);
-        viewModel
-                .actionList()
-                .packetRows()
-                .subscribe(packetRows -> {
-                    long packetCount =
-                            packetRows.stream()
-                                    .filter(it -> it.changeKind() != FieldDiff.ChangeKind.REMOVED)
-                                    .count();
-                    packetsTab.setText(
-                            packetCount == 0 ? "Packets" : "Packets (%s)".formatted(packetCount));
-                });
-        return tabPane;
+                Math.clamp(reservedHostsHeight / height, 0.15, maxFraction));
     }
 }

@@ -18,8 +18,8 @@ import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
-import dev.ironwright.workbench.trace.ControlledTraceViewModel;
-import dev.ironwright.workbench.trace.detail.ProofChainsViewModel;
+import dev.ironwright.workbench.trace.TraceViewModel;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyLongProperty;
@@ -35,8 +35,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// The state of an interactive exploration. Steps take effect immediately; successors, claims
-/// and diagrams are then computed in the background.
+/// The state of the Explore page: a tree of states, whose branches the user or the checker wrote.
+/// Steps take effect immediately; successors, claims and diagrams are then computed in the
+/// background.
 public final class ExploreViewModel {
 
     private final BackendServices.ExplorerFactory explorationFactory;
@@ -50,10 +51,9 @@ public final class ExploreViewModel {
     private final ReadOnlyStringWrapper errorMessage = new ReadOnlyStringWrapper("");
     private final ActionListViewModel actionListViewModel =
             new ActionListViewModel(this::takeChosenStep);
-    private final ControlledTraceViewModel traceViewModel =
-            new ControlledTraceViewModel(this::moveAlongPath);
-    private final BackgroundSteps backgroundSteps = new BackgroundSteps(traceViewModel);
-    private final ProofChainsViewModel chainsViewModel;
+    private final TraceViewModel traceViewModel;
+    private final PathDiagrams pathDiagrams;
+    private final BranchNavigation branches = new BranchNavigation(this);
     private final ExecutionDiagrams diagrams;
     private final ShortestPathViewModel shortestPath;
     private final ScenarioViewModel scenario;
@@ -73,13 +73,18 @@ public final class ExploreViewModel {
         explorationFactory = services.explorerFactory();
         this.threads = threads;
         backgroundJob = new BackgroundJob<>(threads);
-        chainsViewModel = new ProofChainsViewModel(threads);
+        traceViewModel = new TraceViewModel(services.codeGenerator(), threads, branches);
         diagrams = new ExecutionDiagrams(threads);
+        pathDiagrams =
+                new PathDiagrams(
+                        traceViewModel, diagrams, threads, this::onNotesChanged, this::showError);
         shortestPath = new ShortestPathViewModel(this, threads);
         scenario = new ScenarioViewModel(this, services, threads, exportWriter);
         playback = new PlaybackViewModel(this, threads);
 
-        inspection = new InspectionViewModel(services.codeGenerator(), threads, traceViewModel);
+        inspection =
+                new InspectionViewModel(
+                        threads, traceViewModel.showsCodeProperty(), presentationMode);
         presentation = new PresentationViewModel(this);
         bugHuntMode.subscribe((_, _) -> session.get().ifPresent(_ -> onPositionChanged()));
         presentationMode.subscribe((_, _) -> session.get().ifPresent(_ -> onPositionChanged()));
@@ -131,12 +136,12 @@ public final class ExploreViewModel {
         return actionListViewModel;
     }
 
-    public ControlledTraceViewModel traceViewModel() {
+    public TraceViewModel traceViewModel() {
         return traceViewModel;
     }
 
-    public ProofChainsViewModel proofChains() {
-        return chainsViewModel;
+    public BranchNavigation branches() {
+        return branches;
     }
 
     public ExecutionDiagrams diagrams() {
@@ -227,7 +232,7 @@ public final class ExploreViewModel {
                 this::showError);
     }
 
-    private ExploredModel exploredModelOf(ConfiguredModel subject) {
+    ExploredModel exploredModelOf(ConfiguredModel subject) {
         return new ExploredModel(explorationFactory, subject.instance(), subject.searchPlan());
     }
 
@@ -249,15 +254,16 @@ public final class ExploreViewModel {
         if (!newModelName.equals(modelName)) {
             modelName = newModelName;
             actionListViewModel.filterTextProperty().set("");
-            inspection.watchList().clear();
-            traceViewModel.hiddenActions().clear();
         }
+        traceViewModel.selectModel(newSession.configuredModel().modelNameOrPath());
         isLoadingSession = false;
         errorMessage.set("");
         if (session.get().filter(newSession::hasSameTree).isEmpty()) {
             shortestPath.cancel();
             session.get()
                     .ifPresent(previousSession -> scenario.storeMetadata(previousSession.tree()));
+            pathDiagrams.clear();
+            inspection.showSession(newSession, presentationMode.get());
             initialStates.set(newSession.initialStates());
             session.set(Optional.of(newSession));
             scenario.restoreMetadata(newSession);
@@ -328,10 +334,7 @@ public final class ExploreViewModel {
         initialStates.set(List.of());
         errorMessage.set("");
         actionListViewModel.clear();
-        backgroundSteps.clear();
-        traceViewModel.clear();
-        chainsViewModel.clear();
-        diagrams.clear();
+        pathDiagrams.clear();
         scenario.reset();
         positionChangeCount.set(positionChangeCount.get() + 1);
         backgroundJob.discardRun();
@@ -355,6 +358,11 @@ public final class ExploreViewModel {
 
     public HostsViewModel hosts() {
         return new HostsViewModel(this);
+    }
+
+    /// Returns true if the exploration starts with a counterexample to induction.
+    public boolean mayStartUnreachable() {
+        return session.get().filter(ExplorationSession::mayStartUnreachable).isPresent();
     }
 
     /// Returns the subject of a search from the current state.
@@ -410,8 +418,8 @@ public final class ExploreViewModel {
                 });
     }
 
-    private void moveAlongPath(int pathIndex) {
-        backgroundSteps.expandRunAt(pathIndex);
+    void moveAlongPath(int pathIndex) {
+        pathDiagrams.expandRunAt(pathIndex);
         explorationTree()
                 .map(ExplorationTree::activePath)
                 .filter(pathNodes -> pathIndex < pathNodes.size())
@@ -443,19 +451,31 @@ public final class ExploreViewModel {
         shortestPath.onPositionChanged();
         scenario.clearSavedMessage();
         playback.onPositionChanged();
-        actionListViewModel.loadActions(
-                backgroundJob, currentSession, bugHuntMode.get(), this::showError);
+        var checked =
+                currentSession
+                        .tree()
+                        .checkedTraceEndingIn(pathNodes.getLast())
+                        .filter(_ -> !presentationMode.get());
+        pathDiagrams.show(currentSession, pathNodes, checked);
+        if (endsInModelError(currentSession.tree(), node)) {
+            actionListViewModel.showFailure();
+        } else {
+            actionListViewModel.loadActions(
+                    backgroundJob, currentSession, bugHuntMode.get(), this::showError);
+        }
         positionChangeCount.set(positionChangeCount.get() + 1);
-        new PathDiagrams(traceViewModel, backgroundSteps, chainsViewModel, diagrams)
-                .show(
-                        backgroundJob,
-                        currentSession,
-                        pathNodes,
-                        this::onNotesChanged,
-                        this::showError);
-        inspection.showSession(currentSession, pathNodes);
-        new PathClaims(threads, this::showClaimResults, errorMessage::set)
-                .evaluate(currentSession, backgroundJob.stopControl());
+        inspection.onPositionChanged(currentSession.tree());
+        if (!endsInModelError(currentSession.tree(), pathNodes.getLast())) {
+            new PathClaims(threads, this::showClaimResults, errorMessage::set)
+                    .evaluate(currentSession, backgroundJob.stopControl());
+        }
+    }
+
+    /// The model has already failed in such a state, perhaps in an endless loop.
+    private static boolean endsInModelError(ExplorationTree tree, ExplorationNode node) {
+        return tree.checkedTraceEndingIn(node)
+                .filter(it -> it.outcome() == DisplayedTrace.TraceOutcome.MODEL_ERROR)
+                .isPresent();
     }
 
     private List<ExplorationNode> visiblePath(ExplorationTree tree) {
@@ -466,8 +486,9 @@ public final class ExploreViewModel {
 
     private void showClaimResults() {
         explorationTree()
+                .filter(_ -> traceViewModel.displayedTraceProperty().get().isEmpty())
                 .map(currentTree -> visiblePath(currentTree).getLast())
-                .ifPresent(lastNode -> traceViewModel.setEndsInViolation(lastNode.violatesClaim()));
+                .ifPresent(lastNode -> traceViewModel.endsInFailure.set(lastNode.violatesClaim()));
         annotationChangeCount.set(annotationChangeCount.get() + 1);
     }
 

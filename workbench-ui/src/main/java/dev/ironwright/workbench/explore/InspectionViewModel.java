@@ -1,62 +1,81 @@
 package dev.ironwright.workbench.explore;
 
 import dev.ironwright.diagrams.SequenceDiagram;
-import dev.ironwright.reports.explain.Provenance;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationSession;
-import dev.ironwright.workbench.services.BackendServices;
+import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.trace.ControlledTraceViewModel;
-import dev.ironwright.workbench.trace.detail.StepCodeViewModel;
-import dev.ironwright.workbench.trace.detail.ValueOriginViewModel;
 import dev.ironwright.workbench.trace.model.PacketLine;
 import dev.ironwright.workbench.trace.model.StateCard;
-import dev.ironwright.workbench.trace.model.WatchList;
 
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
 
 import java.util.List;
 import java.util.Optional;
 
-/// The watches, the code panes and the comparison of two states on the Explore page.
+/// The side columns of the Explore page, and the comparison of two of its states.
 public final class InspectionViewModel {
-    private final WatchList watchList;
-    private final StepCodeViewModel codeViewModel;
-    private final ValueOriginViewModel valueOrigins;
+    private final BooleanProperty showsSidebar = new SimpleBooleanProperty(true);
+    private final BooleanProperty showsCode;
     private final BackgroundJob<Void> differenceJob;
     private final ControlledTraceViewModel differenceViewModel =
             new ControlledTraceViewModel(_ -> {});
     private final ReadOnlyObjectWrapper<Optional<ExplorationNode>> comparedNode =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private Optional<ExplorationSession> session = Optional.empty();
-    private List<ExplorationNode> watchedPath = List.of();
-    private boolean showsCode;
+
+    /// Whether the user has unfolded the code in an exploration without a trace of the checker.
+    private boolean showsCodeByHand;
 
     InspectionViewModel(
-            BackendServices.CodeGenerator codeGenerator,
-            Threads threads,
-            ControlledTraceViewModel path) {
-        valueOrigins =
-                new ValueOriginViewModel(
-                        threads, path.selectedStateIndexProperty(), path::selectState);
-        watchList = new WatchList(threads);
-        codeViewModel = new StepCodeViewModel(codeGenerator, threads);
+            Threads threads, BooleanProperty showsCode, BooleanProperty presentationMode) {
+        this.showsCode = showsCode;
+        presentationMode.subscribe((_, isPresenting) -> {
+            showsSidebar.set(!isPresenting);
+            showsCode.set(!isPresenting && showsCodeByDefault());
+        });
         differenceJob = new BackgroundJob<>(threads);
         differenceViewModel.showChangesOnlyProperty().set(true);
     }
 
-    public WatchList watchList() {
-        return watchList;
+    /// True while the column of tabs is unfolded.
+    public BooleanProperty showsSidebarProperty() {
+        return showsSidebar;
     }
 
-    ValueOriginViewModel valueOrigins() {
-        return valueOrigins;
+    public void toggleSidebar() {
+        showsSidebar.set(!showsSidebar.get());
     }
 
-    public StepCodeViewModel codeViewModel() {
-        return codeViewModel;
+    public void toggleCode() {
+        showsCode.set(!showsCode.get());
+        if (!hasCheckedTrace()) {
+            showsCodeByHand = showsCode.get();
+        }
+    }
+
+    private boolean showsCodeByDefault() {
+        return hasCheckedTrace() || showsCodeByHand;
+    }
+
+    private boolean hasCheckedTrace() {
+        return session.flatMap(it -> it.tree().latestCheckedTrace()).isPresent();
+    }
+
+    /// Folds or unfolds the code for another exploration. Leaving a branch does not, because the
+    /// cards would move away from the mouse.
+    void showSession(ExplorationSession newSession, boolean isPresenting) {
+        session = Optional.of(newSession);
+        showsCode.set(!isPresenting && showsCodeByDefault());
+    }
+
+    void onPositionChanged(ExplorationTree tree) {
+        compareWith(comparedNode.get().filter(it -> tree.allNodes().contains(it)));
     }
 
     /// The current state, with its changes relative to the compared state.
@@ -72,36 +91,6 @@ public final class InspectionViewModel {
     void compareWith(Optional<ExplorationNode> nodeToCompare) {
         comparedNode.set(nodeToCompare);
         updateDifference();
-    }
-
-    /// Code is generated only while its panes are visible.
-    void setCodeVisible(boolean visible) {
-        showsCode = visible;
-        showCodeOfCurrentStep();
-    }
-
-    /// @param pathNodes the states that the diagram shows
-    void showSession(ExplorationSession currentSession, List<ExplorationNode> pathNodes) {
-        session = Optional.of(currentSession);
-        if (!pathNodes.equals(watchedPath)) {
-            watchedPath = pathNodes;
-            var instance =
-                    currentSession.exploredModel().instance(pathNodes.getLast().isOutOfBounds());
-            var trace = pathNodes.getLast().traceFromRoot();
-            watchList.evaluateAll(currentSession.configuredModel().loadedModel(), instance, trace);
-            valueOrigins.showExecution(Optional.of(new Provenance(instance, trace)));
-        }
-        compareWith(comparedNode.get().filter(currentSession.tree().allNodes()::contains));
-        showCodeOfCurrentStep();
-    }
-
-    private void showCodeOfCurrentStep() {
-        session.filter(_ -> showsCode)
-                .ifPresent(currentSession -> {
-                    var trace = currentSession.tree().currentNode().traceFromRoot();
-                    codeViewModel.showStep(
-                            currentSession.configuredModel(), trace, trace.length() - 1);
-                });
     }
 
     private void updateDifference() {

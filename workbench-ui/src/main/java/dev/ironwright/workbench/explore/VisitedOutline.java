@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// A row of the *Visited* list with the rows that are nested in it. Rows are indented only at
+/// A row of the *Branches* list with the rows that are nested in it. Rows are indented only at
 /// branches and within commands. Faults and role changes follow their command, so they stay
 /// visible while it is collapsed.
 record VisitedOutline(VisitedRow row, List<VisitedOutline> children) {

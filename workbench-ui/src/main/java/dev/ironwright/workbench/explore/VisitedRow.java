@@ -5,7 +5,7 @@ import dev.ironwright.workbench.explore.tree.ExplorationNode;
 
 import java.util.List;
 
-/// A row of the *Visited* list. A click on it goes to its node.
+/// A row of the *Branches* list. A click on it goes to its node.
 sealed interface VisitedRow {
     ExplorationNode node();
 

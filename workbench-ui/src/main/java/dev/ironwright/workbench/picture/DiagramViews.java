@@ -36,12 +36,16 @@ public final class DiagramViews {
                                         palette,
                                         onSelect,
                                         visibility)),
-                new Diagram(
-                        "State machine",
-                        visibility ->
-                                new StateMachineView(
-                                        viewModel.machineViewModel(), onExport, visibility)),
                 pictureDiagram("History", viewModel.historyViewModel(), palette, onExport));
+    }
+
+    /// Returns the state machine, in which the selected step is marked.
+    public static Diagram createStateMachine(
+            ExecutionDiagrams viewModel, Consumer<ExportableContent<?>> onExport) {
+        return new Diagram(
+                "State machine",
+                visibility ->
+                        new StateMachineView(viewModel.machineViewModel(), onExport, visibility));
     }
 
     /// Creates an entry of the diagram selector. The entry is available only while `viewModel` has

@@ -1,11 +1,8 @@
 package dev.ironwright.workbench.services;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.explorer.Disabled;
-import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.operations.check.ModelCheck;
 import dev.ironwright.operations.code.GeneratedImplementation;
@@ -27,7 +24,6 @@ public record BackendServices(
         ProtocolCatalog protocolCatalog,
         ModelLoader modelLoader,
         CheckService modelChecker,
-        DisabledActionFinder disabledActionFinder,
         CodeGenerator codeGenerator,
         ExplorerFactory explorerFactory,
         ServerCluster.ClusterStarter clusterStarter) {
@@ -63,12 +59,6 @@ public record BackendServices(
         LivenessReport check(ModelCheck request, Control searchControl, Progress.Listener listener);
     }
 
-    /// Lists the actions that are disabled in a state, with their reasons.
-    @FunctionalInterface
-    public interface DisabledActionFinder {
-        List<Disabled> findDisabledActions(Instance instance, GlobalState state);
-    }
-
     /// Generates the implementation of a model.
     @FunctionalInterface
     public interface CodeGenerator {
@@ -87,7 +77,6 @@ public record BackendServices(
                 protocolCatalog,
                 modelLoader,
                 seededChecker(() -> seed),
-                disabledActionFinder,
                 codeGenerator,
                 explorerFactory,
                 clusterStarter);
@@ -109,7 +98,6 @@ public record BackendServices(
                 () -> Library.builtIn().entries().stream().map(LibraryEntry::of).toList(),
                 new ModelOpener(classPath),
                 seededChecker(() -> new SplittableRandom().nextLong(Integer.MAX_VALUE)),
-                (instance, state) -> new SuccessorGenerator(instance).disabledActions(state),
                 GeneratedImplementation::generate,
                 CachingExplorer::new,
                 LocalServerCluster::start);

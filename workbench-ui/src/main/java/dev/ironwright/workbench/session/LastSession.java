@@ -19,6 +19,9 @@ public record LastSession(Settings settings) {
     private static final String MODEL_KEY = "model";
     private static final String PAGE_KEY = "page";
 
+    /// The page of traces, whose name the settings of earlier releases may contain.
+    private static final String TRACE_PAGE = "TRACE";
+
     /// The pages worth restoring. The Model page also shows the stored verdict.
     private static final Set<Page> RESTORED_PAGES = Set.of(Page.EXPLORE, Page.CLAIMS, Page.CLUSTER);
 
@@ -31,22 +34,27 @@ public record LastSession(Settings settings) {
                 .ifPresent(modelNameOrPath -> {
                     var savedPageName = settings.get(PAGE_KEY).orElse("");
                     workbench.open(modelNameOrPath);
+                    if (savedPageName.equals(TRACE_PAGE)) {
+                        restore(workbench, workbench::showLatestTrace);
+                    }
                     RESTORED_PAGES.stream()
                             .filter(page -> page.name().equals(savedPageName))
                             .findFirst()
                             .ifPresent(page ->
-                                    runWhenModelReady(
-                                            workbench.source().compilationStateProperty(),
-                                            () -> restorePage(page, workbench)));
+                                    restore(workbench, () -> workbench.pageProperty().set(page)));
                 });
     }
 
     /// Switches to the page that was open in the last session. Does nothing if the user has
     /// already navigated away from the Model page, on which the window starts.
-    private static void restorePage(Page page, WorkbenchViewModel workbench) {
-        if (workbench.pageProperty().get() == Page.MODEL) {
-            workbench.pageProperty().set(page);
-        }
+    private static void restore(WorkbenchViewModel workbench, Runnable showPage) {
+        runWhenModelReady(
+                workbench.source().compilationStateProperty(),
+                () -> {
+                    if (workbench.pageProperty().get() == Page.MODEL) {
+                        showPage.run();
+                    }
+                });
     }
 
     /// Starts persisting the open model and page.

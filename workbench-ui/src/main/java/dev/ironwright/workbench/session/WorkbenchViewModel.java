@@ -74,7 +74,7 @@ public final class WorkbenchViewModel extends WindowState {
                         .bugHuntModeProperty()
                         .or(course.lab().labProperty().isNotEqualTo(Optional.empty()));
         trace().codeViewModel().concealsVariantProperty().bind(isExercise);
-        explore().inspection().codeViewModel().concealsVariantProperty().bind(isExercise);
+
         subscribeToChanges();
         source().compilationStateProperty().subscribe(this::exploreIfShown);
     }

@@ -138,9 +138,10 @@ public final class GuideViewModel {
         if (page == Page.START || workbench.explore().presentationModeProperty().get()) {
             return false;
         }
+        boolean isOnTrace = workbench.explore().branches().isOnCheckedTrace();
         return example.kind() == Example.Kind.EXPLORATION
-                ? page == Page.EXPLORE && isExploring(example) && !showsScenario()
-                : page != Page.EXPLORE;
+                ? page == Page.EXPLORE && isExploring(example) && !showsScenario() && !isOnTrace
+                : page != Page.EXPLORE || isOnTrace;
     }
 
     private boolean isExploring(Example example) {

@@ -3,11 +3,10 @@ package dev.ironwright.workbench.state;
 import dev.ironwright.workbench.picture.ExecutionDiagrams;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.run.RunViewModel;
-import dev.ironwright.workbench.trace.TraceViewModel;
 
 import java.util.Optional;
 
-/// Keeps the diagrams up to date with the latest search and the displayed trace.
+/// Keeps the diagrams up to date with the latest search.
 record DiagramBinder(ExecutionDiagrams diagrams) {
 
     /// Derives the state machines from the latest search that began in the initial states.
@@ -26,19 +25,5 @@ record DiagramBinder(ExecutionDiagrams diagrams) {
                         case RunState.Finished _, RunState.Running _, RunState.Crashed _ -> {}
                     }
                 });
-    }
-
-    /// Makes the diagrams follow the displayed trace and its selected step.
-    void bindToTrace(TraceViewModel trace) {
-        trace.displayedTraceProperty()
-                .subscribe(newValue ->
-                        newValue.ifPresentOrElse(
-                                displayedTrace ->
-                                        diagrams.showTrace(
-                                                displayedTrace.overviewSubject(),
-                                                trace.selectedStateIndexProperty().get()),
-                                diagrams::clear));
-        trace.selectedStateIndexProperty()
-                .subscribe(newValue -> diagrams.selectState(newValue.intValue()));
     }
 }

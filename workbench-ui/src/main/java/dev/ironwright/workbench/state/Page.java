@@ -5,7 +5,7 @@ public enum Page {
     START,
     MODEL,
     SEARCH,
-    TRACE,
+
     EXPLORE,
     CLAIMS,
     /// The Implementation page. Stored settings contain this name.

@@ -69,7 +69,7 @@ public final class PageBanner {
         if (searchRun.stateProperty().get().isRunning()) {
             return Optional.empty();
         }
-        if (isModelOpening.getValue() && currentPage.getValue() != Page.TRACE) {
+        if (isModelOpening.getValue() && currentPage.getValue() != Page.EXPLORE) {
             return Optional.of(
                     new Banner(
                             Severity.WORKING,
@@ -78,7 +78,7 @@ public final class PageBanner {
                             ""));
         }
         return switch (currentPage.getValue()) {
-            case TRACE ->
+            case EXPLORE ->
                     trace.displayedTraceProperty()
                             .get()
                             .filter(it ->
@@ -88,7 +88,7 @@ public final class PageBanner {
                             .map(this::markedTraceBanner);
             case CLAIMS -> claimsBanner.getValue();
             case CLUSTER -> exportBanner.getValue();
-            case START, MODEL, EXPLORE, SEARCH -> Optional.empty();
+            case START, MODEL, SEARCH -> Optional.empty();
         };
     }
 
@@ -126,7 +126,7 @@ public final class PageBanner {
         var export = workbench.analyses().codeExport().followUpProperty().get();
         return switch (currentPage.getValue()) {
             case CLUSTER -> export.counterexample().stream().toList();
-            case START, MODEL, TRACE, EXPLORE, SEARCH, CLAIMS -> List.of();
+            case START, MODEL, EXPLORE, SEARCH, CLAIMS -> List.of();
         };
     }
 

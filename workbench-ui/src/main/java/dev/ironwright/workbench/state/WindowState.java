@@ -13,6 +13,7 @@ import dev.ironwright.workbench.files.ExportWriter;
 import dev.ironwright.workbench.library.LibraryViewModel;
 import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.picture.ExecutionDiagrams;
+import dev.ironwright.workbench.platform.Shortcut;
 import dev.ironwright.workbench.questions.ConfirmationViewModel;
 import dev.ironwright.workbench.results.CounterexamplesViewModel;
 import dev.ironwright.workbench.results.SearchResults;
@@ -53,7 +54,7 @@ public class WindowState {
     private final SearchFormViewModel form;
     private final RunViewModel searchRun;
     private final TraceViewModel trace;
-    private final ExecutionDiagrams diagrams;
+
     private final ExploreViewModel explore;
     private final ClaimsPageViewModel claims;
     private final ClusterViewModel cluster;
@@ -70,6 +71,10 @@ public class WindowState {
     private Optional<Loaded> lastCompiled = Optional.empty();
     private final BooleanProperty isClusterOutdated = new SimpleBooleanProperty();
     private boolean mayLeaveEditor;
+
+    /// True if the user has requested the latest trace, and a kept one may still be loading.
+    private boolean awaitsTrace;
+
     private Optional<DisplayedTrace> traceBeforeSearch = Optional.empty();
 
     protected WindowState(
@@ -82,14 +87,10 @@ public class WindowState {
         store = new ResultStore(settings.settingsFolder(), threads, notices::showInformation);
         source = new SourceViewModel(store.tracking(services.modelLoader()), threads);
         searchRun = new RunViewModel(services.modelChecker(), threads);
-        trace =
-                new TraceViewModel(
-                        services.disabledActionFinder(), services.codeGenerator(), threads);
-        diagrams = new ExecutionDiagrams(threads);
-        new DiagramBinder(diagrams).bindToSearch(searchRun);
-        new DiagramBinder(diagrams).bindToTrace(trace);
+
         fileOutputs = new ExportWriter(threads, questions);
         explore = new ExploreViewModel(services, threads, fileOutputs);
+        trace = explore.traceViewModel();
         new DiagramBinder(explore.diagrams()).bindToSearch(searchRun);
         cluster = new ClusterViewModel(services.clusterStarter(), threads);
         modelTitle =
@@ -120,8 +121,8 @@ public class WindowState {
                     }
                 });
         currentPage.subscribe(_ -> setMayLeaveEditor(false));
-        currentPage.subscribe(_ -> fillEmptyTracePage());
-        counterexamples.entriesProperty().subscribe(_ -> fillEmptyTracePage());
+        currentPage.subscribe(_ -> awaitsTrace = false);
+        counterexamples.entriesProperty().subscribe(_ -> openAwaitedTrace());
         cluster.phaseProperty()
                 .subscribe(phase -> {
                     if (phase == ClusterViewModel.Phase.STARTING) {
@@ -181,7 +182,7 @@ public class WindowState {
     }
 
     public ExecutionDiagrams diagrams() {
-        return diagrams;
+        return explore.diagrams();
     }
 
     public ExploreViewModel explore() {
@@ -222,8 +223,8 @@ public class WindowState {
         analyses.markOutdated();
     }
 
-    /// Switches to the Trace page and shows only this trace. A counterexample that a proof or
-    /// another check on the Claims page has found is also kept.
+    /// Shows this trace on the Explore page, and lists no other. A counterexample that a
+    /// proof or another check on the Claims page has found is also kept.
     public void openTrace(DisplayedTrace displayedTrace) {
         openTraces(List.of(displayedTrace));
     }
@@ -234,7 +235,35 @@ public class WindowState {
             counterexamples.keep(traces.getFirst());
         }
         trace.showTraces(traces);
-        currentPage.set(Page.TRACE);
+        currentPage.set(Page.EXPLORE);
+    }
+
+    /// Shows the Explore page on the trace that the user has left, or on the first trace of the
+    /// last run, or on a kept counterexample.
+    public void showLatestTrace() {
+        var left = explore.branches().leftTrace();
+        if (left.filter(trace.availableTracesProperty().get()::contains).isPresent()) {
+            explore.branches().returnToTrace();
+        } else if (!explore.branches().isOnCheckedTrace()) {
+            trace.latestTrace().ifPresent(explore.branches()::open);
+        }
+        currentPage.set(Page.EXPLORE);
+        awaitsTrace = !explore.branches().isOnCheckedTrace();
+        openAwaitedTrace();
+    }
+
+    /// Opens the kept counterexamples, which outlive the verdicts of their searches.
+    private void openAwaitedTrace() {
+        if (awaitsTrace && !searchRun.isRunning().get() && !explore.bugHuntModeProperty().get()) {
+            counterexamples.withTraces(this::openIfAwaited);
+        }
+    }
+
+    private void openIfAwaited(List<DisplayedTrace> traces) {
+        if (awaitsTrace && !traces.isEmpty()) {
+            awaitsTrace = false;
+            trace.showTraces(traces);
+        }
     }
 
     public NoticesViewModel notices() {
@@ -283,7 +312,7 @@ public class WindowState {
         searchResults.clear();
         mayLeaveEditor = false;
         searchRun.clearResult();
-        trace.clear();
+        explore.branches().dismissTraces();
     }
 
     public BackgroundAnalyses analyses() {
@@ -295,7 +324,7 @@ public class WindowState {
         explore.bugHuntModeProperty().set(enabled);
         if (enabled) {
             searchRun.stopSearch();
-            trace.clear();
+            trace.offerTraces(List.of());
             currentPage.set(Page.EXPLORE);
         }
     }
@@ -351,29 +380,12 @@ public class WindowState {
         }
     }
 
-    /// Shows the kept counterexamples, which outlive the verdicts of their searches.
-    private void fillEmptyTracePage() {
-        if (needsTrace()) {
-            counterexamples.withTraces(kept -> {
-                if (needsTrace()) {
-                    trace.showTraces(kept);
-                }
-            });
-        }
-    }
-
-    private boolean needsTrace() {
-        return currentPage.get() == Page.TRACE
-                && trace.displayedTraceProperty().get().isEmpty()
-                && !searchRun.isRunning().get()
-                && !explore.bugHuntModeProperty().get();
-    }
-
     private void onResultRestored() {
         searchResults.applyEvidence(claims.evidenceProperty().get());
-        if (trace.displayedTraceProperty().get().isEmpty()) {
-            trace.showTraces(searchResults.tracesProperty().get());
+        if (trace.latestTrace().isEmpty()) {
+            trace.offerTraces(searchResults.tracesProperty().get());
         }
+        openIfAwaited(searchResults.tracesProperty().get());
     }
 
     /// Returns true if the editor has a different version of this model.
@@ -428,7 +440,7 @@ public class WindowState {
         if (!hasCounterexample && !explore.bugHuntModeProperty().get()) {
             traces.addAll(counterexamples.traces());
         }
-        trace.showTraces(traces);
+        showResultTraces(traces, hasCounterexample);
         if (verdict instanceof Verdict.Failed(var error, _)) {
             source.markError(subject.loadedModel(), error);
         } else if (isCurrent) {
@@ -438,9 +450,28 @@ public class WindowState {
                 currentPage.get() == Page.SEARCH
                         || mayLeaveEditor && !searchRun.resultOutdatedProperty().get();
         if (isUserWaiting && hasCounterexample) {
-            currentPage.set(Page.TRACE);
+            currentPage.set(Page.EXPLORE);
         } else if (isUserWaiting && verdict instanceof Verdict.Failed) {
             currentPage.set(Page.MODEL);
+        }
+    }
+
+    /// Opens a counterexample, unless that would interrupt the user's own steps.
+    private void showResultTraces(List<DisplayedTrace> traces, boolean hasCounterexample) {
+        boolean isExploring =
+                currentPage.get() == Page.EXPLORE
+                        && explore.isOpen()
+                        && !explore.branches().isOnCheckedTrace();
+        if (hasCounterexample && !isExploring) {
+            trace.showTraces(traces);
+            return;
+        }
+        trace.offerTraces(traces);
+        if (hasCounterexample && !explore.bugHuntModeProperty().get()) {
+            notices.showInformation(
+                    "The check found a counterexample. Press "
+                            + Shortcut.LATEST_TRACE.text()
+                            + " to show it.");
         }
     }
 

@@ -1,25 +1,18 @@
 package dev.ironwright.workbench.trace;
 
-import atlantafx.base.theme.Styles;
-
-import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Command;
-import dev.ironwright.workbench.theme.Icons;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
-import javafx.scene.control.MenuButton;
+import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
-
-import org.kordamp.ikonli.feather.Feather;
 
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /// A menu for selecting a second trace to compare with the displayed one.
-final class CompareMenu extends MenuButton {
+public final class CompareMenu extends Menu {
 
-    private static final String TOOLTIP_TEXT = "Compare with another execution";
     private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
@@ -27,20 +20,15 @@ final class CompareMenu extends MenuButton {
     private final Command compareWithFileCommand;
 
     /// @param compareWithFileCommand the command that compares with a trace file
-    CompareMenu(TraceViewModel viewModel, Command compareWithFileCommand) {
-        super("", Icons.of(Feather.COLUMNS));
+    public CompareMenu(TraceViewModel viewModel, Command compareWithFileCommand) {
+        super("Compare with");
         this.viewModel = viewModel;
         this.compareWithFileCommand = compareWithFileCommand;
         setId("compare");
-        getStyleClass()
-                .addAll(Styles.BUTTON_ICON, Styles.FLAT, "tweak-no-arrow", "no-arrow", "icon-menu");
-        setTooltip(Buttons.createTooltip(TOOLTIP_TEXT));
-        setAccessibleText(TOOLTIP_TEXT);
-        viewModel.availableTracesProperty().subscribe(this::rebuildItems);
-        viewModel.displayedTraceProperty().subscribe(this::rebuildItems);
-        viewModel.earlierTracesProperty().subscribe(this::rebuildItems);
-        viewModel.comparison().comparedTraceProperty().subscribe(this::rebuildItems);
-        viewModel.codeViewModel().correction().isOffered().subscribe(_ -> rebuildItems());
+
+        // A menu without entries does not open, and so would never be filled.
+        rebuildItems();
+        setOnShowing(_ -> rebuildItems());
     }
 
     private void rebuildItems() {

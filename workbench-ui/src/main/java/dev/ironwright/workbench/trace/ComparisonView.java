@@ -4,11 +4,15 @@ import dev.ironwright.reports.TraceTree;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Palette;
+import dev.ironwright.workbench.trace.detail.NetworkView;
+import dev.ironwright.workbench.trace.detail.StateView;
 import dev.ironwright.workbench.trace.sequence.SequenceDiagramView;
 
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
+import javafx.scene.control.Tab;
+import javafx.scene.control.TabPane;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -20,12 +24,12 @@ import java.util.stream.Collectors;
 
 /// Shows the second trace of a comparison as a sequence diagram, with a link to the first
 /// difference.
-final class ComparisonView extends VBox {
+public final class ComparisonView extends VBox {
 
     private final TraceViewModel viewModel;
     private final Label traceNameLabel = Panes.headingLabel("");
 
-    ComparisonView(
+    public ComparisonView(
             TraceViewModel viewModel,
             ObservableValue<Palette> palette,
             SequenceDiagramView primaryDiagram) {
@@ -81,6 +85,18 @@ final class ComparisonView extends VBox {
                     divergenceLink.setDisable(divergenceStep > maxStepIndex);
                     Panes.setShown(divergenceLink, divergenceStep >= 0);
                 });
+    }
+
+    /// Creates the tabs that show the selected state of the second trace.
+    public static TabPane createStateTabs(TraceViewModel viewModel) {
+        var comparison = viewModel.comparison();
+        var tabs =
+                new TabPane(
+                        new Tab("Other state", new StateView(comparison)),
+                        new Tab("Packets", new NetworkView(comparison)));
+        tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
+        tabs.getStyleClass().add("state-tabs");
+        return tabs;
     }
 
     private static Label createRenamingLabel(ComparisonViewModel comparison) {

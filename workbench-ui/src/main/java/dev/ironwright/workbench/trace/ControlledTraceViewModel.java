@@ -11,19 +11,15 @@ import dev.ironwright.workbench.trace.model.PacketLine;
 import dev.ironwright.workbench.trace.model.StateCard;
 import dev.ironwright.workbench.trace.model.StepRow;
 
-import javafx.beans.property.ReadOnlyIntegerProperty;
-import javafx.beans.property.ReadOnlyIntegerWrapper;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 
-/// A trace display whose contents and selection are controlled by the Explore or Cluster page.
+/// A trace display whose contents and selection are controlled by its owner, such as a cluster.
 public final class ControlledTraceViewModel extends AbstractTraceSelection {
 
     private final IntConsumer onStateSelected;
-    private final ReadOnlyIntegerWrapper visibilityMenuRequestCount = new ReadOnlyIntegerWrapper();
 
     /// The display data for a trace and its selected state.
     public record TraceContent(
@@ -35,15 +31,6 @@ public final class ControlledTraceViewModel extends AbstractTraceSelection {
         /// Formats a trace. Takes time linear in its length, so call it in the background.
         public static TraceContent of(Instance instance, Trace trace, int selectedIndex) {
             return of(instance, trace, selectedIndex, SequenceDiagramBuilder.of(trace, instance));
-        }
-
-        /// Formats a manual execution with its faults. Runs model code.
-        public static TraceContent of(ManualExecution execution, int selectedIndex) {
-            return of(
-                    execution.instance(),
-                    execution.trace(),
-                    selectedIndex,
-                    SequenceDiagramBuilder.of(execution));
         }
 
         /// Formats a trace that contains only some of a running cluster's steps.
@@ -108,15 +95,6 @@ public final class ControlledTraceViewModel extends AbstractTraceSelection {
     /// Sets whether the path's last state violates a claim.
     public void setEndsInViolation(boolean endsInViolation) {
         endsInFailure.set(endsInViolation);
-    }
-
-    /// Makes the view open its menu of hidden hosts and actions.
-    public void requestVisibilityMenu() {
-        visibilityMenuRequestCount.set(visibilityMenuRequestCount.get() + 1);
-    }
-
-    public ReadOnlyIntegerProperty visibilityMenuRequestCountProperty() {
-        return visibilityMenuRequestCount.getReadOnlyProperty();
     }
 
     public void clear() {

@@ -9,10 +9,10 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
 /// Offers the comparison of a seeded bug with the corrected model, and then shows its result.
-final class CorrectionBar extends HBox {
+public final class CorrectionBar extends HBox {
     static final String COMPARE_TEXT = "Compare with the corrected model";
 
-    CorrectionBar(TraceViewModel viewModel) {
+    public CorrectionBar(TraceViewModel viewModel) {
         super(12);
         setId("correction");
         setAlignment(Pos.CENTER_LEFT);

@@ -1,7 +1,5 @@
 package dev.ironwright.workbench.trace;
 
-import atlantafx.base.theme.Styles;
-
 import dev.ironwright.reports.TraceTree;
 import dev.ironwright.reports.document.StallWriter;
 import dev.ironwright.reports.overview.LoopFocus;
@@ -22,30 +20,18 @@ public final class StallBar extends HBox {
     private final FlowPane marksPane = new FlowPane(6, 0);
 
     /// Creates a bar that is visible while the trace shows a stall or another lasso.
-    ///
-    /// @param exploreSelection opens the selected state on the Explore page
-    public StallBar(TraceViewModel viewModel, Runnable exploreSelection) {
+    public StallBar(TraceViewModel viewModel) {
         super(12);
         this.viewModel = viewModel;
         setId("stall");
         setAlignment(Pos.CENTER_LEFT);
         setMinSize(0, USE_PREF_SIZE);
-        var exploreButton = new Button("Explore the stalled state");
-        exploreButton.setId("explore-stall");
-        exploreButton.getStyleClass().addAll(Styles.ACCENT, Styles.BUTTON_OUTLINED);
-        exploreButton.setMinWidth(USE_PREF_SIZE);
-        exploreButton.setOnAction(_ -> {
-            var trace = viewModel.displayedTraceProperty().get().orElseThrow();
-            // The run of a suspected stall may leave the bounds.
-            viewModel.selectState(
-                    Math.min(trace.openingStateIndex(), trace.withinBounds().length() - 1));
-            exploreSelection.run();
-        });
+
         marksPane.setAlignment(Pos.CENTER_LEFT);
         marksPane.setMinWidth(0);
         // A box computes its height for narrower children, but not for wider ones.
         marksPane.setPrefWrapLength(Short.MAX_VALUE);
-        getChildren().addAll(marksPane, exploreButton);
+        getChildren().add(marksPane);
         viewModel
                 .displayedTraceProperty()
                 .subscribe(trace -> {

@@ -58,7 +58,9 @@ final class StepsView extends ListView<StepRow> {
                 .selectedItemProperty()
                 .subscribe(row ->
                         Optional.ofNullable(row)
-                                .ifPresent(it -> viewModel.selectState(it.stateIndex())));
+                                .map(StepRow::stateIndex)
+                                .filter(it -> it != viewModel.selectedStateIndexProperty().get())
+                                .ifPresent(viewModel::selectState));
     }
 
     private void syncSelection(TraceViewModel viewModel) {

@@ -4,12 +4,12 @@ import com.google.common.primitives.Ints;
 
 import dev.ironwright.diagrams.SequenceDiagram;
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.explorer.Trace;
+import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.reports.TraceTree;
+import dev.ironwright.reports.explain.Provenance;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
-import dev.ironwright.workbench.trace.detail.DisabledActionsViewModel;
 import dev.ironwright.workbench.trace.detail.ProofChainsViewModel;
 import dev.ironwright.workbench.trace.detail.StepCodeViewModel;
 import dev.ironwright.workbench.trace.detail.ValueOriginViewModel;
@@ -24,35 +24,58 @@ import dev.ironwright.workbench.trace.model.StepRow;
 import dev.ironwright.workbench.trace.model.StepSearch;
 import dev.ironwright.workbench.trace.model.WatchList;
 
-import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ReadOnlyIntegerProperty;
+import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.beans.property.ReadOnlyStringProperty;
-import javafx.beans.property.ReadOnlyStringWrapper;
-import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
+import javafx.beans.value.ObservableValue;
 
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Holds the displayed trace and its selected step, and updates the Trace page's panes.
+/// Presents the active branch of an exploration: its steps, diagram, code and selected state. The
+/// branch is either a trace of the checker, which has a verdict, or a path that the user took.
+/// The exploration owns the position, so each selection goes through its [Navigation].
 public final class TraceViewModel extends AbstractTraceSelection {
 
     private static final int MAX_EARLIER_TRACES = 5;
 
+    /// The moves that this view model requests.
+    public interface Navigation {
+        /// Makes a trace the active branch, and reports it to [TraceViewModel#showCheckedTrace].
+        void open(DisplayedTrace trace);
+
+        /// Moves along the active branch, and reports it to [TraceViewModel#showState].
+        void moveTo(int stateIndex);
+    }
+
+    private final Navigation navigation;
+    private final ReadOnlyIntegerWrapper visibilityMenuRequestCount = new ReadOnlyIntegerWrapper();
+    private final ReadOnlyObjectWrapper<Optional<DisplayedTrace>> shownPath =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final BooleanProperty showsCode = new SimpleBooleanProperty();
+    private List<GlobalState> states = List.of();
+
+    /// True while the rows are replaced. Lists then report selections that are not the user's.
+    private boolean isLoading;
+
     private final ReadOnlyObjectWrapper<List<DisplayedTrace>> availableTraces =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final ObjectProperty<Optional<DisplayedTrace>> displayedTrace =
-            new SimpleObjectProperty<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<DisplayedTrace>> displayedTrace =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<List<StepRow>> matchingSteps =
             new ReadOnlyObjectWrapper<>(List.of());
     private final StringProperty searchQuery = new SimpleStringProperty("");
-    private final ReadOnlyStringWrapper modelNameOrPath = new ReadOnlyStringWrapper("");
+    private String modelNameOrPath = "";
     private final StepFolding stepFolding = new StepFolding();
     private StepSearch stepSearch = new StepSearch(List.of(), List.of());
     private final WatchList watchList;
@@ -60,17 +83,15 @@ public final class TraceViewModel extends AbstractTraceSelection {
     private final ComparisonViewModel comparisonViewModel;
     private final ReadOnlyObjectWrapper<List<EarlierTrace>> earlierTraces =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final DisabledActionsViewModel disabledActionsViewModel;
+
     private final StepCodeViewModel codeViewModel;
     private final ProofChainsViewModel chainsViewModel;
     private final ValueOriginViewModel valueOrigins;
 
     public TraceViewModel(
-            BackendServices.DisabledActionFinder disabledActionFinder,
-            BackendServices.CodeGenerator codeGenerator,
-            Threads threads) {
-        this.disabledActionsViewModel = new DisabledActionsViewModel(disabledActionFinder, threads);
-        this.codeViewModel = new StepCodeViewModel(codeGenerator, threads);
+            BackendServices.CodeGenerator codeGenerator, Threads threads, Navigation navigation) {
+        this.navigation = navigation;
+        codeViewModel = new StepCodeViewModel(codeGenerator, threads);
         codeViewModel.setVisible(false);
         chainsViewModel = new ProofChainsViewModel(threads);
         watchList = new WatchList(threads);
@@ -84,21 +105,22 @@ public final class TraceViewModel extends AbstractTraceSelection {
                     divergenceStepIndex.set(divergenceIndex.intValue());
                     collapseRunsInComparison();
                 });
-        displayedTrace.subscribe(this::loadTrace);
+        showsCode.subscribe((_, _) -> showCode());
         searchQuery.subscribe(this::filterSteps);
-        modelNameOrPath.subscribe((_, _) -> resetFilters());
     }
 
-    /// The model of the latest trace. Watches and filters last until it changes, so they
-    /// survive edits and new bounds.
-    ReadOnlyStringProperty modelNameOrPathProperty() {
-        return modelNameOrPath.getReadOnlyProperty();
-    }
-
-    private void resetFilters() {
+    /// Resets the watches and filters if the model is another one. They survive edits and new
+    /// bounds.
+    public void selectModel(String nameOrPath) {
+        if (nameOrPath.equals(modelNameOrPath)) {
+            return;
+        }
+        modelNameOrPath = nameOrPath;
+        searchQuery.set("");
+        hiddenHosts().clear();
         watchList.clear();
         hiddenActions().clear();
-        disabledActionsViewModel.filterTextProperty().set("");
+
         showChangesOnlyProperty().set(false);
         comparisonViewModel.showChangesOnlyProperty().set(false);
     }
@@ -137,8 +159,11 @@ public final class TraceViewModel extends AbstractTraceSelection {
     }
 
     /// Expands or collapses the run that contains the selected step, if any.
-    void toggleSelectedRun() {
+    public void toggleSelectedRun() {
         int stepIndex = selectedStateIndex.get();
+        if (displayedTrace.get().isEmpty()) {
+            selectState(stepIndex);
+        }
         collapsedRunAt(stepIndex)
                 .or(() -> expandedRunAt(stepIndex))
                 .ifPresent(this::toggleCollapsed);
@@ -149,7 +174,7 @@ public final class TraceViewModel extends AbstractTraceSelection {
         if (!stepFolding.expandRun(repetition)) {
             stepFolding.collapseRun(repetition);
             if (repetition.contains(selectedStateIndex.get())) {
-                selectedStateIndex.set(repetition.lastStepIndex());
+                selectState(repetition.lastStepIndex());
             }
         }
         applyFolding();
@@ -168,7 +193,7 @@ public final class TraceViewModel extends AbstractTraceSelection {
         collapsedRuns.set(stepFolding.collapsedRuns());
         collapseRunsInComparison();
         filterSteps(searchQuery.get());
-        refreshSelectedState();
+        showCards();
     }
 
     /// Selects the step whose number is the query, or else the next match, wrapping around.
@@ -190,12 +215,12 @@ public final class TraceViewModel extends AbstractTraceSelection {
                 .ifPresent(row -> selectState(row.stateIndex()));
     }
 
-    WatchList watchList() {
+    public WatchList watchList() {
         return watchList;
     }
 
     /// Goes to the next or previous step that changes the value of the chosen watch expression.
-    void goToWatchChange(boolean searchForward) {
+    public void goToWatchChange(boolean searchForward) {
         watchList
                 .selectedWatch()
                 .map(it ->
@@ -210,12 +235,33 @@ public final class TraceViewModel extends AbstractTraceSelection {
         return availableTraces.getReadOnlyProperty();
     }
 
-    public ObjectProperty<Optional<DisplayedTrace>> displayedTraceProperty() {
-        return displayedTrace;
+    /// The trace of the checker that is the active branch; empty on a path of the user.
+    public ReadOnlyObjectProperty<Optional<DisplayedTrace>> displayedTraceProperty() {
+        return displayedTrace.getReadOnlyProperty();
     }
 
-    public DisabledActionsViewModel disabledActions() {
-        return disabledActionsViewModel;
+    /// The active branch, whoever wrote it.
+    public ReadOnlyObjectProperty<Optional<DisplayedTrace>> shownPathProperty() {
+        return shownPath.getReadOnlyProperty();
+    }
+
+    /// Returns the displayed trace of the checker, or else the first one of the last run.
+    public Optional<DisplayedTrace> latestTrace() {
+        return displayedTrace.get().or(() -> availableTraces.get().stream().findFirst());
+    }
+
+    /// True while the column of code is unfolded.
+    public BooleanProperty showsCodeProperty() {
+        return showsCode;
+    }
+
+    /// Makes the view open its menu of hidden hosts and actions.
+    public void requestVisibilityMenu() {
+        visibilityMenuRequestCount.set(visibilityMenuRequestCount.get() + 1);
+    }
+
+    public ReadOnlyIntegerProperty visibilityMenuRequestCountProperty() {
+        return visibilityMenuRequestCount.getReadOnlyProperty();
     }
 
     public ProofChainsViewModel proofChains() {
@@ -230,15 +276,16 @@ public final class TraceViewModel extends AbstractTraceSelection {
         return codeViewModel;
     }
 
-    /// Lists the traces of a search, and shows the first at its opening state.
-    public void showTraces(List<DisplayedTrace> traces) {
-        displayedTrace.get().ifPresent(this::addToHistory);
+    /// Lists the traces of a search, and leaves the active branch as it is.
+    public void offerTraces(List<DisplayedTrace> traces) {
+        latestTrace().ifPresent(this::addToHistory);
         availableTraces.set(List.copyOf(traces));
-        displayedTrace.set(traces.stream().findFirst());
     }
 
-    public void clear() {
-        showTraces(List.of());
+    /// Lists the traces of a search, and opens the first.
+    public void showTraces(List<DisplayedTrace> traces) {
+        offerTraces(traces);
+        traces.stream().findFirst().ifPresent(navigation::open);
     }
 
     /// A previously displayed trace, retained for comparison.
@@ -259,13 +306,18 @@ public final class TraceViewModel extends AbstractTraceSelection {
                         .toList());
     }
 
+    /// True while a second trace is shown.
+    public ObservableValue<Boolean> isComparing() {
+        return comparisonViewModel.comparedTraceProperty().map(Optional::isPresent);
+    }
+
     ComparisonViewModel comparison() {
         return comparisonViewModel;
     }
 
     /// Shows a second trace, whose selection follows this one's.
     public void compareWith(DisplayedTrace otherTrace) {
-        displayedTrace
+        shownPath
                 .get()
                 .ifPresent(it -> {
                     comparisonViewModel.showComparison(otherTrace, it);
@@ -291,23 +343,16 @@ public final class TraceViewModel extends AbstractTraceSelection {
 
     @Override
     public void selectState(int stateIndex) {
-        if (stateIndex >= 0
+        // On the user's own path, a click expands a row of background steps.
+        boolean expandsRun =
+                displayedTrace.get().isEmpty()
+                        && collapsedRuns.get().stream().anyMatch(it -> it.contains(stateIndex));
+        if (!isLoading
+                && stateIndex >= 0
                 && stateIndex < stepRows.get().size()
-                && stateIndex != selectedStateIndex.get()) {
-            var enclosingCollapsedRun =
-                    stepFolding
-                            .collapsedRunAt(stateIndex)
-                            .filter(it -> it.lastStepIndex() != stateIndex);
-            selectedStateIndex.set(stateIndex);
-            enclosingCollapsedRun.ifPresentOrElse(
-                    this::toggleCollapsed, this::refreshSelectedState);
-            comparisonViewModel.selectClamped(stateIndex);
+                && (expandsRun || stateIndex != selectedStateIndex.get())) {
+            navigation.moveTo(stateIndex);
         }
-    }
-
-    /// The steps of a trace that lead to the selected state.
-    public Trace prefixToSelection(DisplayedTrace shownTrace) {
-        return shownTrace.prefixTo(selectedStateIndex.get());
     }
 
     public void selectNextStep() {
@@ -352,67 +397,147 @@ public final class TraceViewModel extends AbstractTraceSelection {
 
     /// The trace as plain text; empty when there is none.
     public String traceAsText() {
-        return displayedTrace.get().map(DisplayedTrace::toTerminalText).orElse("");
+        return shownPath.get().map(DisplayedTrace::toTerminalText).orElse("");
     }
 
-    private void loadTrace(Optional<DisplayedTrace> shownTrace) {
+    /// Shows a trace of the checker at once, with a draft of its diagram.
+    ///
+    /// @param onDiagram receives the complete diagram
+    public void showCheckedTrace(
+            DisplayedTrace checked, int stateIndex, Consumer<SequenceDiagram> onDiagram) {
+        var instance = checked.configuredModel().instance();
+        beginLoading(Optional.of(checked), stateIndex);
         // A counterexample to induction may be unreachable, so its last step is not marked as
         // wrong.
         endsInFailure.set(
-                shownTrace
-                        .filter(it ->
-                                it.endsInFailure()
-                                        && it.outcome()
-                                                != DisplayedTrace.TraceOutcome.NOT_INDUCTIVE)
-                        .isPresent());
-        valueOrigins.showTrace(shownTrace);
-        comparisonViewModel.clear();
+                checked.endsInFailure()
+                        && checked.outcome() != DisplayedTrace.TraceOutcome.NOT_INDUCTIVE);
+        valueOrigins.showTrace(Optional.of(checked));
+        var rows = StepRow.rowsOf(checked.trace(), instance, Optional.of(checked.outcome()));
+        stepFolding.findRuns(checked, rows);
+        if (checked.stall().isPresent()) {
+            rows = StepRow.withStall(rows, checked.stall().get());
+        }
+        var loopStart = checked.loopStartIndex();
+        searchQuery.set("");
+        showStepRows(loopStart.isPresent() ? StepRow.withCycle(rows, loopStart.getAsInt()) : rows);
+        codeViewModel.showClaim(checked);
+        showDiagram(checked, checked.draftDiagram());
+        collapsedRuns.set(stepFolding.collapsedRuns());
+        displayedTrace.set(Optional.of(checked));
+        finishLoading(checked, instance, stateIndex);
+        diagramJob.start(
+                checked::sequenceDiagram,
+                diagram -> {
+                    showDiagram(checked, diagram);
+                    var rowsWithPackets = StepRow.withPacketsRead(stepRows.get(), diagram);
+                    if (!rowsWithPackets.equals(stepRows.get())) {
+                        showStepRows(rowsWithPackets);
+                    }
+                    onDiagram.accept(diagram);
+                });
+    }
+
+    /// Forgets the verdict when the user leaves the checker's branch. The steps remain until
+    /// [#showOwnPath] replaces them.
+    public void leaveCheckedTrace() {
+        if (displayedTrace.get().isPresent()) {
+            diagramJob.discardRun();
+            stepFolding.clear();
+            codeViewModel.clear();
+            displayedTrace.set(Optional.empty());
+        }
+    }
+
+    /// Shows a path that the user took.
+    ///
+    /// @param instance the instance in which the path ends, whose bounds may be lifted
+    public void showOwnPath(
+            DisplayedTrace path,
+            Instance instance,
+            List<StepRow> rows,
+            SequenceDiagram diagram,
+            int stateIndex) {
+        assert displayedTrace.get().isEmpty() : "the verdict belongs to another branch";
+        beginLoading(Optional.of(path), Math.min(stateIndex, selectedStateIndex.get()));
+        valueOrigins.showExecution(Optional.of(new Provenance(instance, path.trace())));
+        showStepRows(rows);
+        sequenceDiagram.set(diagram);
+        finishLoading(path, instance, stateIndex);
+    }
+
+    /// Shows no branch.
+    public void clear() {
+        leaveCheckedTrace();
+        beginLoading(Optional.empty(), 0);
+        endsInFailure.set(false);
+        valueOrigins.showExecution(Optional.empty());
+        showStepRows(List.of());
+        sequenceDiagram.set(SequenceDiagram.EMPTY);
+        stateCards.set(List.of());
+        packetLines.set(List.of());
+        chainsViewModel.clear();
+        codeViewModel.clear();
+        isLoading = false;
+    }
+
+    private void beginLoading(Optional<DisplayedTrace> path, int stateIndex) {
+        isLoading = true;
         diagramJob.discardRun();
         stepFolding.clear();
         collapsedRuns.set(List.of());
-        if (shownTrace.isEmpty()) {
-            selectedStateIndex.set(0);
-            showStepRows(List.of(), List.of());
-            sequenceDiagram.set(SequenceDiagram.EMPTY);
-            stateCards.set(List.of());
-            packetLines.set(List.of());
-            disabledActionsViewModel.clear();
-            chainsViewModel.clear();
-            codeViewModel.clear();
-            return;
-        }
-        modelNameOrPath.set(shownTrace.get().configuredModel().modelNameOrPath());
-        var trace = shownTrace.get().trace();
-        var instance = shownTrace.get().configuredModel().instance();
-        selectedStateIndex.set(shownTrace.get().openingStateIndex());
-        var rows = StepRow.rowsOf(trace, instance, Optional.of(shownTrace.get().outcome()));
-        var loopStartIndex = shownTrace.get().loopStartIndex();
-        var stall = shownTrace.get().stall();
-        stepFolding.findRuns(shownTrace.get(), rows);
-        if (stall.isPresent()) {
-            rows = StepRow.withStall(rows, stall.get());
-        }
-        showStepRows(
-                loopStartIndex.isPresent()
-                        ? StepRow.withCycle(rows, loopStartIndex.getAsInt())
-                        : rows,
-                trace.states());
+        comparisonViewModel.clear();
+        states = path.map(it -> it.trace().states()).orElse(List.of());
+        shownPath.set(path);
+        selectedStateIndex.set(stateIndex);
+    }
 
-        codeViewModel.showClaim(shownTrace.get());
-        chainsViewModel.showTrace(instance, trace.states(), selectedStateIndex.get());
-        watchList.evaluateAll(
-                shownTrace.get().configuredModel().loadedModel(),
-                shownTrace.get().configuredModel().instance(),
-                trace);
-        showDiagram(shownTrace.get(), shownTrace.get().draftDiagram());
-        collapsedRuns.set(stepFolding.collapsedRuns());
-        refreshSelectedState();
-        diagramJob.start(
-                shownTrace.get()::sequenceDiagram,
-                diagram -> {
-                    showDiagram(shownTrace.get(), diagram);
-                    showPacketsRead(diagram, trace.states());
-                });
+    private void finishLoading(DisplayedTrace path, Instance instance, int stateIndex) {
+        chainsViewModel.showTrace(instance, states, stateIndex);
+        watchList.evaluateAll(path.configuredModel().loadedModel(), instance, path.trace());
+        isLoading = false;
+        showState(stateIndex);
+    }
+
+    /// Shows a state of the branch, and expands the run that hides it.
+    public void showState(int stateIndex) {
+        selectedStateIndex.set(stateIndex);
+        stepFolding
+                .collapsedRunAt(stateIndex)
+                .filter(it -> it.lastStepIndex() != stateIndex)
+                .ifPresentOrElse(this::toggleCollapsed, this::showCards);
+        comparisonViewModel.selectClamped(stateIndex);
+        chainsViewModel.selectState(stateIndex);
+        showCode();
+    }
+
+    private void showStepRows(List<StepRow> rows) {
+        stepSearch = new StepSearch(rows, states);
+        stepRows.set(rows);
+        filterSteps(searchQuery.get());
+    }
+
+    private void showCards() {
+        int stateIndex = selectedStateIndex.get();
+        var stateBefore = previousState(states);
+        var cards = new ArrayList<>(StateCard.cardsFor(stateBefore, states.get(stateIndex)));
+        displayedTrace
+                .get()
+                .flatMap(DisplayedTrace::specificationRun)
+                .ifPresent(
+                        it -> cards.addAll(0, new SpecificationLane(it).stateCardsAt(stateIndex)));
+        stateCards.set(cards);
+        packetLines.set(PacketLine.linesFor(stateBefore, states.get(stateIndex)));
+    }
+
+    /// Locating code takes time, which a click on a card does not spend while the code is folded.
+    private void showCode() {
+        shownPath
+                .get()
+                .filter(_ -> showsCode.get() || displayedTrace.get().isPresent())
+                .ifPresentOrElse(
+                        it -> codeViewModel.showStep(it, selectedStateIndex.get()),
+                        codeViewModel::clear);
     }
 
     private void showDiagram(DisplayedTrace trace, SequenceDiagram diagram) {
@@ -421,44 +546,5 @@ public final class TraceViewModel extends AbstractTraceSelection {
                 trace.specificationRun()
                         .map(it -> new SpecificationLane(it).addTo(titled))
                         .orElse(titled));
-    }
-
-    private void showPacketsRead(SequenceDiagram diagram, List<GlobalState> states) {
-        var rows = StepRow.withPacketsRead(stepRows.get(), diagram);
-        if (!rows.equals(stepRows.get())) {
-            stepSearch = new StepSearch(rows, states);
-            stepRows.set(rows);
-            filterSteps(searchQuery.get());
-        }
-    }
-
-    private void showStepRows(List<StepRow> rows, List<GlobalState> states) {
-        stepSearch = new StepSearch(rows, states);
-        stepRows.set(rows);
-        searchQuery.set("");
-        filterSteps("");
-    }
-
-    private void refreshSelectedState() {
-        displayedTrace
-                .get()
-                .ifPresent(shownTrace -> showState(shownTrace, selectedStateIndex.get()));
-    }
-
-    private void showState(DisplayedTrace shownTrace, int stateIndex) {
-        var trace = shownTrace.trace();
-        var states = trace.states();
-        var stateBefore = previousState(states);
-        var cardsToShow = new ArrayList<>(StateCard.cardsFor(stateBefore, states.get(stateIndex)));
-        shownTrace
-                .specificationRun()
-                .ifPresent(it ->
-                        cardsToShow.addAll(0, new SpecificationLane(it).stateCardsAt(stateIndex)));
-        stateCards.set(cardsToShow);
-        packetLines.set(PacketLine.linesFor(stateBefore, states.get(stateIndex)));
-        chainsViewModel.selectState(stateIndex);
-        disabledActionsViewModel.selectState(
-                shownTrace.configuredModel().instance(), states.get(stateIndex));
-        codeViewModel.showStep(shownTrace, stateIndex);
     }
 }

@@ -1,7 +1,7 @@
-/// The Trace page: an execution's steps, sequence diagram, states, code and disabled actions.
+/// The panes that present one execution: its steps, sequence diagram, states and code.
 ///
-/// `TraceViewModel` holds the trace and its selected step, which all panes observe as a
-/// `TraceSelection`. The Explore and Implementation pages reuse those panes through
+/// `TraceViewModel` holds the active branch of the Explore page and its selected step, which all
+/// panes observe as a `TraceSelection`. The Implementation page reuses those panes through
 /// `ControlledTraceViewModel`.
 @NullMarked
 package dev.ironwright.workbench.trace;

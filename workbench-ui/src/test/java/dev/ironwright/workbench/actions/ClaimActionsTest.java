@@ -127,7 +127,6 @@ class ClaimActionsTest {
                                             .collect(Collectors.joining(" ")));
                             return real.modelChecker().check(request, control, listener);
                         },
-                        real.disabledActionFinder(),
                         real.codeGenerator(),
                         real.explorerFactory(),
                         real.clusterStarter());

@@ -40,7 +40,6 @@ class ExploreViewModelTest {
                 real.protocolCatalog(),
                 _ -> Relays.loaded(),
                 real.modelChecker(),
-                real.disabledActionFinder(),
                 real.codeGenerator(),
                 real.explorerFactory(),
                 real.clusterStarter());

@@ -19,7 +19,6 @@ import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.FileSettings;
 import dev.ironwright.workbench.session.WorkbenchViewModel;
-import dev.ironwright.workbench.state.Page;
 
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
@@ -56,14 +55,14 @@ class KeptResultsTest {
         search();
         assertEquals(Severity.GOOD, banner().severity());
         assertEquals(List.of(), window.bannerTraces().get());
-        window.pageProperty().set(Page.TRACE);
+        window.showLatestTrace();
         assertTrue(window.traceFiles().canSaveTrace().get());
         assertEquals(Severity.NEUTRAL, banner().severity());
         assertEquals("In the saved model: " + STOPPED, banner().detailText());
 
         restart();
         assertEquals(List.of(STOPPED), messages());
-        window.pageProperty().set(Page.TRACE);
+        window.showLatestTrace();
         settle();
         assertTrue(window.traceFiles().canSaveTrace().get());
         window.counterexamples().withTrace(entry(), it -> window.openTrace(it.orElseThrow()));
@@ -103,7 +102,7 @@ class KeptResultsTest {
         restart("vr-state-transfer:truncates-early");
         assertEquals(List.of("still violates CommittedAgree"), messages());
         assertFalse(window.searchRun().stateProperty().get() instanceof RunState.Restored);
-        window.pageProperty().set(Page.TRACE);
+        window.showLatestTrace();
         assertEquals(
                 19, window.trace().displayedTraceProperty().get().orElseThrow().trace().length());
         assertTrue(window.traceFiles().canSaveTrace().get());

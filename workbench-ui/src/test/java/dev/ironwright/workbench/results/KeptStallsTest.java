@@ -163,7 +163,6 @@ class KeptStallsTest {
                         real.protocolCatalog(),
                         real.modelLoader(),
                         KeptStallsTest::checkUntilSuspicion,
-                        real.disabledActionFinder(),
                         real.codeGenerator(),
                         real.explorerFactory(),
                         real.clusterStarter());

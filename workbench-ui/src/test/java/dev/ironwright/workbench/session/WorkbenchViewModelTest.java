@@ -49,7 +49,6 @@ class WorkbenchViewModelTest {
                             () -> List.of(new LibraryEntry("lock", "", List.of())),
                             Loader::load,
                             (_, _, _) -> Relays.withoutLiveness(report),
-                            (_, _) -> List.of(),
                             GeneratedImplementation::generate,
                             BackendServices.production().explorerFactory(),
                             BackendServices.production().clusterStarter()),
@@ -86,7 +85,7 @@ class WorkbenchViewModelTest {
         assertEquals(Page.MODEL, window.pageProperty().get());
         assertTrue(window.searchRun().isRunning().get());
         settle();
-        assertEquals(Page.TRACE, window.pageProperty().get());
+        assertEquals(Page.EXPLORE, window.pageProperty().get());
         assertEquals(4, window.trace().selectedStateIndexProperty().get());
         open("lock");
         assertInstanceOf(RunState.Idle.class, window.searchRun().stateProperty().get());

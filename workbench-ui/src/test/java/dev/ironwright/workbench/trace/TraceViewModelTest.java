@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.operations.code.GeneratedImplementation;
@@ -16,13 +15,14 @@ import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.reports.StallMarks;
 import dev.ironwright.reports.document.TitledTrace;
 import dev.ironwright.reports.overview.TraceOverview;
+import dev.ironwright.workbench.explore.ExploreViewModel;
+import dev.ironwright.workbench.files.ExportWriter;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
-import dev.ironwright.workbench.fixtures.Relay;
 import dev.ironwright.workbench.fixtures.Relays;
+import dev.ironwright.workbench.questions.ConfirmationViewModel;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.Settings;
-import dev.ironwright.workbench.trace.detail.DisabledActionsViewModel;
 import dev.ironwright.workbench.trace.detail.StepCodeLocation;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 import dev.ironwright.workbench.trace.model.FieldDiff;
@@ -49,20 +49,27 @@ class TraceViewModelTest {
                     Map.of());
 
     private final ManualExecutors executors = new ManualExecutors();
-    private int queryCount;
-    private final BackendServices.DisabledActionFinder whyNot =
-            (_, _) -> {
-                queryCount++;
-                return List.of(
-                        new Disabled(
-                                Optional.of(Relay.runner(0)),
-                                Relay.hand(),
-                                Optional.empty(),
-                                "has no token"));
-            };
+
     private final BackendServices.CodeGenerator generator =
             model -> new GeneratedImplementation(model, GENERATED, _ -> {});
-    private final TraceViewModel trace = new TraceViewModel(whyNot, generator, executors.threads());
+    private final TraceViewModel trace = createViewModel(generator);
+
+    /// Returns the view model of an exploration, which moves it.
+    private TraceViewModel createViewModel(BackendServices.CodeGenerator codeGenerator) {
+        var real = BackendServices.production();
+        var services =
+                new BackendServices(
+                        real.protocolCatalog(),
+                        real.modelLoader(),
+                        real.modelChecker(),
+                        codeGenerator,
+                        real.explorerFactory(),
+                        real.clusterStarter());
+        var threads = executors.threads();
+        return new ExploreViewModel(
+                        services, threads, new ExportWriter(threads, new ConfirmationViewModel()))
+                .traceViewModel();
+    }
 
     @Test
     void counterexampleOpensWithItsLastStepSelected() {
@@ -167,52 +174,15 @@ class TraceViewModelTest {
     @Test
     void codePaneShowsTheReasonWhenGenerationFails() {
         var failing =
-                new TraceViewModel(
-                        whyNot,
-                        _ -> {
-                            throw new IllegalStateException("shared variables");
-                        },
-                        executors.threads());
+                createViewModel(_ -> {
+                    throw new IllegalStateException("shared variables");
+                });
         failing.showTraces(traces());
         failing.selectState(1);
         showCode(failing);
         assertEquals(
                 "No code was generated: shared variables",
                 reason(failing.codeViewModel().generatedCodeLocationProperty().get()));
-    }
-
-    @Test
-    void disabledActionsAreComputedOnlyWhileTheirPaneIsVisible() {
-        showTraces();
-        executors.runBackgroundTasks();
-        assertEquals(0, queryCount);
-        trace.disabledActions().setVisible(true);
-        executors.runBackgroundTasks();
-        executors.runFxTasks();
-        assertEquals(1, queryCount);
-        assertEquals(
-                List.of(
-                        new DisabledActionsViewModel.DisabledActionRow(
-                                "Hand", "runner0", "", "has no token")),
-                trace.disabledActions().visibleRows().get());
-        trace.disabledActions().filterTextProperty().set("runner1");
-        assertEquals(List.of(), trace.disabledActions().visibleRows().get());
-        trace.disabledActions().filterTextProperty().set("token hand");
-        assertEquals(1, trace.disabledActions().visibleRows().get().size());
-    }
-
-    @Test
-    void disabledActionsAreRecomputedForEachSelectedState() {
-        showTraces();
-        trace.disabledActions().setVisible(true);
-        trace.selectState(1);
-        trace.selectState(2);
-        executors.runBackgroundTasks();
-        executors.runFxTasks();
-        assertEquals(3, queryCount);
-        assertInstanceOf(
-                DisabledActionsViewModel.EvaluationStatus.Evaluated.class,
-                trace.disabledActions().statusProperty().get());
     }
 
     @Test
@@ -266,7 +236,7 @@ class TraceViewModelTest {
         trace.codeViewModel().persistIn(settings);
         assertTrue(trace.codeViewModel().showsGeneratedCodeProperty().get());
         trace.codeViewModel().showsGeneratedCodeProperty().set(false);
-        var restarted = new TraceViewModel(whyNot, generator, executors.threads()).codeViewModel();
+        var restarted = createViewModel(generator).codeViewModel();
         restarted.persistIn(settings);
         assertFalse(restarted.showsGeneratedCodeProperty().get());
     }

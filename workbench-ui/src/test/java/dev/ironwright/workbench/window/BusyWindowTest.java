@@ -144,7 +144,7 @@ class BusyWindowTest {
             window.open(Files.writeString(folder.resolve("Count.java"), source).toString());
             window.press(KeyCode.F5);
             window.await(window.model().trace().displayedTraceProperty(), Optional::isPresent);
-            window.press(KeyCode.CONTROL, KeyCode.E);
+
             settle(window);
             assertTrue(current(window).violatesClaim());
             window.press(KeyCode.ALT, KeyCode.LEFT);

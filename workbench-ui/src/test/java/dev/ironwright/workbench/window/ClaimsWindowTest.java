@@ -88,7 +88,7 @@ class ClaimsWindowTest {
             Fx.run(() -> window.appearance().toggleTheme());
             window.screenshot("33-claims-broken-dark", 2560, 1440);
             window.click(".open-trace");
-            assertEquals(Page.TRACE, window.model().pageProperty().get());
+            assertEquals(Page.EXPLORE, window.model().pageProperty().get());
             assertTrue(window.notices().notices().isEmpty(), window.notices().notices()::toString);
         }
     }

@@ -104,7 +104,7 @@ class ClockProofWindowTest {
     private static void assertTraceShowsClocks(
             OpenWindow window, int leastOwnerTick, String screenshot) {
         window.click("#claim-details .open-trace");
-        window.await(window.model().pageProperty(), Page.TRACE::equals);
+        window.await(window.model().pageProperty(), Page.EXPLORE::equals);
         Fx.awaitPulses(2);
         window.screenshot(screenshot);
         assertTrue(text(window, ".state .card").contains("clocks"));

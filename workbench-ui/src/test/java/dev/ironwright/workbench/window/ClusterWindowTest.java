@@ -84,7 +84,7 @@ class ClusterWindowTest {
             window.await(steps.traceViewModel().stepRowsProperty(), rows -> rows.size() == 11);
             window.screenshot("85-cluster-differs-dark", 2560, 1440);
             window.click("#open-difference");
-            window.await(window.model().pageProperty(), Page.TRACE::equals);
+            window.await(window.model().pageProperty(), Page.EXPLORE::equals);
             var trace = window.model().trace();
             assertEquals(10, trace.selectedStateIndexProperty().get());
             assertTrue(trace.stepRowsProperty().get().getLast().title().startsWith("Accept"));

@@ -125,7 +125,7 @@ class EditingWindowTest {
             openRelay(window);
             Fx.run(() -> window.model().form().options().deadlockProperty().set(false));
             window.press(KeyCode.F5);
-            window.awaitFocus(".trace");
+            window.awaitFocus(".explore:checked");
             window.until("the values", () -> window.shows("#step-code .note-line"));
             window.click("#edit-step");
             assertCaretLine(window, "A runner takes the token");
@@ -138,7 +138,7 @@ class EditingWindowTest {
             assertCaretLine(window, "A runner takes the token");
 
             window.press(KeyCode.SHIFT, KeyCode.F12);
-            window.awaitFocus(".trace");
+            window.awaitFocus(".explore:checked");
             var stepCode = (CodeArea) Fx.call(() -> window.node(STEP_CODE));
             Fx.run(() -> {
                 int offset = stepCode.getText().indexOf("new Runner(true, in.");

@@ -55,6 +55,7 @@ class ExercisesWindowTest {
             window.until("the question", () -> window.shows("#next-slide"));
             settle(window);
             assertEquals(1, tree(window).activePath().size());
+            window.clickTab("Actions");
             assertFalse(window.shows(".choice-list"));
             assertFalse(window.shows("#ways"));
             window.click("#next-slide");
@@ -79,7 +80,7 @@ class ExercisesWindowTest {
 
             var savedFile = folder.resolve("mine.scenario");
             window.chooseScenario(savedFile);
-            window.click("#save-scenario");
+            window.chooseMore("Save all branches");
             var scenario = window.model().explore().scenario();
             window.await(scenario.statusMessageProperty(), text -> text.startsWith("Saved"));
             assertEquals(
@@ -122,19 +123,19 @@ class ExercisesWindowTest {
                     "the explorer", () -> window.model().explore().explorationTree().isPresent());
             settle(window);
             assertFalse(window.shows("#ways"));
-            assertFalse(window.shows("#search-from-here"));
+
             assertFalse(window.model().canRun().get());
             window.press(KeyCode.F5);
             window.press(KeyCode.CONTROL, KeyCode.F5);
             assertFalse(window.model().searchRun().isRunning().get());
-            window.clickLine(".choice-list", "Grant");
+            window.clickAction("Grant");
             settle(window);
-            window.clickLine(".choice-list", "Accept");
+            window.clickAction("Accept");
             settle(window);
             assertFalse(current(window).claimResults().orElseThrow().violations().isEmpty());
             window.screenshot("93-hunt");
             window.chooseScenario(file);
-            window.click("#save-scenario");
+            window.chooseMore("Save all branches");
             var scenario = window.model().explore().scenario();
             window.await(scenario.statusMessageProperty(), text -> text.startsWith("Saved"));
             var saved = Files.readString(file);

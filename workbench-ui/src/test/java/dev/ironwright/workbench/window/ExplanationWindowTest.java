@@ -18,7 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 
-/// Tests the values in the code of the Trace and Explore pages.
+/// Tests the values in the code of the Explore page.
 @Tag("integration")
 class ExplanationWindowTest {
     private static final String LAMP =
@@ -55,7 +55,7 @@ class ExplanationWindowTest {
     private static void check(OpenWindow window, String model) {
         window.open(model);
         window.press(KeyCode.F5);
-        window.awaitFocus(".trace");
+        window.awaitFocus(".explore:checked");
     }
 
     private static void awaitCode(OpenWindow window, String pane, String text) {
@@ -105,9 +105,7 @@ class ExplanationWindowTest {
             window.screenshot("explained-trace-dark");
 
             window.press(KeyCode.END);
-            window.press(KeyCode.CONTROL, KeyCode.E);
-            window.until("the Explore page", () -> window.shows("#show-code"));
-            window.click("#show-code");
+
             awaitCode(window, "#step-code", "ballot <= self.promised is false");
             window.screenshot("explained-exploration");
         }
@@ -122,7 +120,7 @@ class ExplanationWindowTest {
             assertTrue(text.contains("Always enabled, but never taken: Quit of bulb0."), text);
             assertTrue(
                     text.contains("Repeatedly enabled, but never taken: Finish of bulb0."), text);
-            assertTrue(Fx.call(() -> window.shows("#explore-stall")));
+            assertTrue(Fx.call(() -> window.shows("#stall")));
             window.press(KeyCode.END);
             awaitCode(window, "#claim-code", "record Ends");
             window.screenshot("explained-lasso");

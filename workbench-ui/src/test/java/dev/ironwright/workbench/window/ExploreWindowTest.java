@@ -54,10 +54,10 @@ class ExploreWindowTest {
             assertEquals(3, current(window).depth());
             window.press(KeyCode.ALT, KeyCode.LEFT);
             settle(window);
-            window.clickLine(".choice-list", "StartBallot");
+            window.clickAction("StartBallot");
             settle(window);
             assertEquals(6, tree(window).nodeCount(), "the first branch is kept");
-            window.clickLine(".visit-tree", "HearPromise");
+            window.clickBranch("HearPromise");
             settle(window);
             assertEquals(4, current(window).depth());
             Fx.run(() -> window.tab(2));
@@ -90,13 +90,13 @@ class ExploreWindowTest {
             window.screenshot("23-shortest-way");
             Fx.run(() -> window.appearance().toggleTheme());
             window.screenshot("24-shortest-way-dark", 2560, 1440);
-            Fx.run(() -> window.tab(3));
+            window.clickTab("Notes");
             window.clickInto("#story-note");
             window.type("chosen");
             window.screenshot("25-story-dark");
             var file = folder.resolve("chosen.scenario");
             window.chooseScenario(file);
-            window.click("#save-scenario");
+            window.chooseMore("Save all branches");
             var scenario = window.model().explore().scenario();
             window.await(scenario.statusMessageProperty(), text -> text.startsWith("Saved"));
             assertTrue(Files.readString(file).contains("note: chosen"), Files.readString(file));
@@ -162,9 +162,9 @@ class ExploreWindowTest {
             var file = folder.resolve("Ticket.java");
             Files.writeString(file, GettingStartedWindowTest.codeBlock("java"));
             explore(window, file.toString());
-            window.clickLine(".choice-list", "HandOn");
+            window.clickAction("HandOn");
             settle(window);
-            window.clickLine(".choice-list", "Take");
+            window.clickAction("Take");
             settle(window);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT1);
             Fx.run(() -> {
@@ -196,7 +196,7 @@ class ExploreWindowTest {
 
             var saved = folder.resolve("mine.scenario");
             window.chooseScenario(saved);
-            window.click("#save-scenario");
+            window.chooseMore("Save all branches");
             window.await(
                     window.model().explore().scenario().statusMessageProperty(),
                     it -> it.startsWith("Saved"));
@@ -212,11 +212,9 @@ class ExploreWindowTest {
             window.await(
                     window.model().searchRun().stateProperty(),
                     RunState.Finished.class::isInstance);
-            window.awaitFocus(".trace");
+            window.awaitFocus(".explore:checked");
             window.press(KeyCode.UP);
-            window.click("#explore-from-here");
-            window.until(
-                    "the explorer", () -> window.model().explore().explorationTree().isPresent());
+
             settle(window);
             int depth = window.model().trace().selectedStateIndexProperty().get();
             assertEquals(depth, current(window).depth());
@@ -280,7 +278,7 @@ class ExploreWindowTest {
             window.await(
                     window.model().searchRun().stateProperty(),
                     RunState.Finished.class::isInstance);
-            window.awaitFocus(".trace");
+            window.awaitFocus(".explore:checked");
             var displayed = window.model().trace().displayedTraceProperty().get().orElseThrow();
             assertTrue(displayed.specificationRun().isPresent(), displayed::title);
             window.screenshot("31-refinement", 1440, 900);
@@ -330,13 +328,13 @@ class ExploreWindowTest {
     }
 
     static void takeFourSteps(OpenWindow window) {
-        window.clickLine(".choice-list", "StartBallot");
+        window.clickAction("StartBallot");
         settle(window);
         window.clickInto("#choice-filter");
         window.type("promise");
         window.click("#disabled-too");
         for (var action : List.of("GivePromise", "GivePromise", "HearPromise")) {
-            window.clickLine(".choice-list", action);
+            window.clickAction(action);
             settle(window);
         }
         Fx.run(() -> window.model().explore().actionList().filterTextProperty().set(""));

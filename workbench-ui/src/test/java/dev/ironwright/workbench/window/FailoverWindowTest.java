@@ -45,7 +45,7 @@ class FailoverWindowTest {
             window.chooseFolder(folder);
             window.click("#example-failover");
             guide.follow(1);
-            window.await(window.model().pageProperty(), Page.TRACE::equals);
+            window.await(window.model().pageProperty(), Page.EXPLORE::equals);
             Fx.run(() -> window.model().trace().selectState(5));
             window.until(
                     "the step's conditions",

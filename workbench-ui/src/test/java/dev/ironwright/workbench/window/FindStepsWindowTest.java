@@ -25,7 +25,7 @@ class FindStepsWindowTest {
             window.await(
                     window.model().searchRun().stateProperty(),
                     RunState.Finished.class::isInstance);
-            window.awaitFocus(".trace");
+            window.awaitFocus(".explore:checked");
             window.press(KeyCode.CONTROL, KeyCode.G);
             window.awaitFocus("#find-steps");
             window.press(KeyCode.DIGIT7);

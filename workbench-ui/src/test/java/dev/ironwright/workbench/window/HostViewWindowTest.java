@@ -52,11 +52,13 @@ class HostViewWindowTest {
             assertShows(window, "server0", "CANDIDATE");
             assertEquals(2, current(window).depth());
 
-            click(window, "#explore-undo");
+            window.chooseMore("Undo");
+            settle(window);
             click(window, "#deliver-all");
             assertShows(window, "server0", "LEADER");
             for (int i = 0; i < 3; i++) {
-                click(window, "#explore-undo");
+                window.chooseMore("Undo");
+                settle(window);
             }
             assertEquals(1, current(window).depth());
             assertEquals(2, count(window, ".packet-deliver"));
@@ -146,7 +148,7 @@ class HostViewWindowTest {
                     () ->
                             window.all(".watch-value").stream()
                                     .anyMatch(it -> Nodes.containsText(it, "1")));
-            window.clickTab("Visited");
+            window.clickTab("Branches");
             window.click("#compare-branches");
             click(window, "#explore-back");
             click(window, "#host-server1 .host-timeout");
@@ -161,7 +163,7 @@ class HostViewWindowTest {
                                     .equals(List.of(true, true, false)));
             window.click("#show-code");
             window.await(
-                    inspection.codeViewModel().generatedCodeLocationProperty(),
+                    window.model().trace().codeViewModel().generatedCodeLocationProperty(),
                     StepCodeLocation.Available.class::isInstance);
             WindowTest.awaitGeneratedCode(window);
             window.screenshot("hosts-difference-and-code");

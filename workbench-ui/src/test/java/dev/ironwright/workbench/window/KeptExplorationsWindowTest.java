@@ -70,13 +70,13 @@ class KeptExplorationsWindowTest {
             explore(window, "paxos");
             takeFourSteps(window);
             var end = current(window);
-            window.clickLine(".visit-tree", "StartBallot");
+            window.clickBranch("StartBallot");
             settle(window);
             assertEquals(1, current(window).depth());
-            window.click("#explore-undo");
+            window.chooseMore("Undo");
             settle(window);
             assertSame(end, current(window));
-            window.clickLine(".visit-tree", "StartBallot");
+            window.clickBranch("StartBallot");
             settle(window);
             window.press(KeyCode.DELETE);
             settle(window);
@@ -108,7 +108,7 @@ class KeptExplorationsWindowTest {
         var other = Files.writeString(folder.resolve("mine.scenario"), "Another one\n");
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "lock");
-            Fx.run(() -> window.tab(3));
+            window.clickTab("Notes");
             window.clickInto("#story-note");
             window.type("mine");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT1);
@@ -119,11 +119,11 @@ class KeptExplorationsWindowTest {
             settle(window);
             assertEquals(List.of("mine"), current(window).notes());
             window.chooseScenario(other);
-            window.click("#save-scenario");
+            window.chooseMore("Save all branches");
             window.click("#answer-cancel");
             window.until("the dialog to close", () -> window.all("#answer-cancel").isEmpty());
             assertEquals("Another one\n", Files.readString(other));
-            window.click("#save-scenario");
+            window.chooseMore("Save all branches");
             window.click("#answer-2");
             var message = window.model().explore().scenario().statusMessageProperty();
             window.await(message, text -> text.startsWith("Saved"));

@@ -13,8 +13,6 @@ import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.Node;
-import javafx.scene.control.ContentDisplay;
-import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.Tag;
@@ -113,9 +111,7 @@ class KeyboardWindowTest {
                     source.compilationStateProperty(), CompilationState.Ready.class::isInstance);
             assertEquals("paxos", source.modelNameOrPathProperty().get());
             press(window, KeyCode.CONTROL, KeyCode.DIGIT4);
-            assertEquals(
-                    ContentDisplay.LEFT,
-                    Fx.call(() -> ((Labeled) window.node("#scenarios")).getContentDisplay()));
+            assertEquals("paxos", window.text("#explorations"));
             window.screenshot("keys-paxos");
         }
     }

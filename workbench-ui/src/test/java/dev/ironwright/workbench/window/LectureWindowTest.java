@@ -95,13 +95,13 @@ class LectureWindowTest {
 
     private static void openScenarioFile(OpenWindow window, String name) {
         window.chooseScenario(COURSE.resolve(name + ".scenario"));
-        chooseScenarioItem(window, "Open a file…");
+        chooseScenarioItem(window, "Open a scenario…");
     }
 
     private static void chooseScenarioItem(OpenWindow window, String itemText) {
         var explore = window.model().explore();
         var previousTree = Fx.call(explore::explorationTree);
-        window.click("#scenarios");
+        window.click("#explorations");
         window.until("the menu", () -> MenuBarWindowTest.shownMenu().isPresent());
         Fx.awaitPulses(2);
         MenuBarWindowTest.clickItem(

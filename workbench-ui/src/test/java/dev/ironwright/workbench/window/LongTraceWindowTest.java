@@ -103,9 +103,7 @@ class LongTraceWindowTest {
         Fx.awaitPulses(4);
         double stateHeight =
                 Fx.call(() -> window.node(".state-tabs").getLayoutBounds().getHeight());
-        window.click("#compare");
-        window.press(KeyCode.DOWN);
-        window.press(KeyCode.ENTER);
+        window.compareWith("42 steps");
         window.until("where they differ", () -> window.shows("#divergence"));
         assertEquals("Traces differ from state 17", window.text("#divergence"));
         window.click("#divergence");
@@ -116,9 +114,7 @@ class LongTraceWindowTest {
         window.press(KeyCode.DOWN);
         assertEquals(32, step(window));
         window.screenshot("86-the-longer-goes-on");
-        window.click("#compare");
-        window.press(KeyCode.UP);
-        window.press(KeyCode.ENTER);
+        window.compareWith("Close the comparison");
         window.until("one execution", () -> !window.shows("#divergence"));
         assertTrue(window.shows(".code-spot"));
         window.until(
@@ -189,7 +185,7 @@ class LongTraceWindowTest {
         window.press(KeyCode.F5);
         window.await(
                 window.model().searchRun().stateProperty(), RunState.Finished.class::isInstance);
-        window.awaitFocus(".trace");
+        window.awaitFocus(".explore:checked");
         assertTrue(window.model().trace().displayedTraceProperty().get().isPresent());
         window.click("#show-sequence");
     }

@@ -35,7 +35,7 @@ class MachineWindowTest {
                     window.model().searchRun().stateProperty(),
                     RunState.Finished.class::isInstance);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
-            window.click("#show-state-machine");
+            window.chooseMore("State machine");
             window.until("three states", () -> boxes(window).size() == 3);
             window.until(
                     "a step", () -> occupiedStates(window).equals(List.of("FOLLOWER", "LEADER")));

@@ -90,7 +90,7 @@ class MenuBarWindowTest {
             window.await(
                     window.model().searchRun().stateProperty(),
                     RunState.Finished.class::isInstance);
-            window.awaitFocus(".trace");
+            window.awaitFocus(".explore:checked");
             window.press(KeyCode.SHIFT, KeyCode.F11);
             assertFalse(Fx.call(() -> window.shows(".menu-bar")));
             window.awaitFocus(".hosts");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.Set;
 
-/// Checks that the Trace page's watches and filters belong to one model.
+/// Checks that the Explore page's watches and filters belong to one model.
 @Tag("integration")
 class ModelChangeWindowTest {
 
@@ -30,7 +30,7 @@ class ModelChangeWindowTest {
             window.press(KeyCode.ENTER);
             Fx.run(() -> {
                 diagram(window).hiddenHosts().add("host1");
-                trace.disabledActions().filterTextProperty().set("grant");
+                window.model().explore().actionList().filterTextProperty().set("grant");
                 trace.showChangesOnlyProperty().set(true);
             });
             check(window);
@@ -45,8 +45,8 @@ class ModelChangeWindowTest {
     private static void check(OpenWindow window) {
         Fx.run(() -> window.model().pageProperty().set(Page.MODEL));
         window.press(KeyCode.F5);
-        window.await(window.model().pageProperty(), Page.TRACE::equals);
-        window.awaitFocus(".trace");
+        window.await(window.model().pageProperty(), Page.EXPLORE::equals);
+        window.awaitFocus(".explore:checked");
     }
 
     private static SequenceDiagramView diagram(OpenWindow window) {
@@ -59,7 +59,7 @@ class ModelChangeWindowTest {
                 new Filters(
                         window.all(".watch-line").size(),
                         Set.copyOf(diagram(window).hiddenHosts()),
-                        trace.disabledActions().filterTextProperty().get(),
+                        window.model().explore().actionList().filterTextProperty().get(),
                         trace.showChangesOnlyProperty().get()));
     }
 }

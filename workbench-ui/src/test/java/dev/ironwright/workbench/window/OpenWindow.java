@@ -42,6 +42,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// A test driver that opens the workbench with real services and simulates user input.
@@ -320,6 +321,40 @@ final class OpenWindow implements AutoCloseable {
         Fx.run(() -> cell.get().setId("clicked-line"));
         click("#clicked-line");
         Fx.run(() -> cell.get().setId(null));
+    }
+
+    /// Takes the first step with this text in the Actions tab.
+    void clickAction(String text) {
+        clickTab("Actions");
+        clickLine(".choice-list", text);
+    }
+
+    /// Clicks the first row with this text in the Branches tab.
+    void clickBranch(String text) {
+        clickTab("Branches");
+        clickLine(".visit-tree", text);
+    }
+
+    /// Chooses an item of the Explore page's More menu.
+    void chooseMore(String text) {
+        click("#explore-more");
+        until("the menu", () -> MenuBarWindowTest.shownMenu().isPresent());
+        MenuBarWindowTest.chooseInShownMenu(text);
+        until("the menu to close", () -> MenuBarWindowTest.shownMenu().isEmpty());
+        Fx.awaitPulses(2);
+    }
+
+    /// Chooses an item of that menu's submenu of comparisons.
+    void compareWith(String text) {
+        click("#explore-more");
+        until("the menu", () -> MenuBarWindowTest.shownMenu().isPresent());
+        MenuBarWindowTest.chooseInShownMenu("Compare with");
+        Supplier<List<Window>> menus =
+                () -> Window.getWindows().filtered(ContextMenu.class::isInstance);
+        until("the submenu", () -> menus.get().size() == 2);
+        Fx.awaitPulses(2);
+        MenuBarWindowTest.clickItem((ContextMenu) Fx.call(() -> menus.get().getLast()), text);
+        until("the menus to close", () -> menus.get().isEmpty());
     }
 
     /// Clicks the first enabled node that matches the selector.

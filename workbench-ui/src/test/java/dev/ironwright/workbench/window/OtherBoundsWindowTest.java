@@ -100,7 +100,7 @@ class OtherBoundsWindowTest {
             assertTrue(Fx.call(() -> window.node("#insert-lemmas").isDisabled()));
 
             window.click(".why .open-trace");
-            window.await(window.model().pageProperty(), Page.TRACE::equals);
+            window.await(window.model().pageProperty(), Page.EXPLORE::equals);
             var trace = window.model().trace().displayedTraceProperty().get().orElseThrow();
             assertEquals("violates OnlySentRounds", trace.title());
             assertEquals("rounds=4", trace.configuredModel().describeBounds());
@@ -144,7 +144,7 @@ class OtherBoundsWindowTest {
                     commands.contains(project.toString()) && commands.contains("\n./mvnw package"),
                     commands);
             window.click("#export-trace");
-            window.await(window.model().pageProperty(), Page.TRACE::equals);
+            window.await(window.model().pageProperty(), Page.EXPLORE::equals);
             assertTrue(window.text(".banner-headline").contains("violates OnlySentRounds"));
 
             var editedPom = Files.readString(project.resolve("pom.xml")) + "<!-- mine -->\n";

@@ -60,7 +60,7 @@ class OverviewWindowTest {
             assertEquals(
                     1, Fx.call(() -> window.model().trace().selectedStateIndexProperty().get()));
             assertTrue(Fx.call(() -> window.shows("#overview-step-1")));
-            Fx.run(() -> ((ScrollPane) window.node(".trace .overview-grid")).setVvalue(0));
+            Fx.run(() -> ((ScrollPane) window.node(".explore .overview-grid")).setVvalue(0));
             window.click("#overview-fold-1");
             window.until("the collapsed fold", () -> !window.shows("#overview-step-1"));
 
@@ -83,13 +83,13 @@ class OverviewWindowTest {
             }
             window.screenshot("87-last-note");
             window.press(KeyCode.CONTROL, KeyCode.F5);
-            window.until("the overview", () -> window.shows(".trace #overview-step-14"));
+            window.until("the overview", () -> window.shows(".explore #overview-step-14"));
 
             window.press(KeyCode.CONTROL, KeyCode.L);
             window.until("the library", () -> window.shows(".library"));
             window.click("#page-explore");
             window.until("no library", () -> !window.shows(".library"));
-            window.click("#page-trace");
+            window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
             window.until(
                     "wide code",
                     () -> window.node("#step-code").getLayoutBounds().getWidth() > 450);
@@ -136,11 +136,11 @@ class OverviewWindowTest {
             window.open(model.toString());
             window.setBound("ballots", "3");
             window.press(KeyCode.F5);
-            window.until("the overview", () -> window.shows(".trace .in-chain"));
+            window.until("the overview", () -> window.shows(".explore .in-chain"));
             window.screenshot("87-overview-lab");
-            assertTrue(Fx.call(() -> window.shows(".trace .overview-loss")));
+            assertTrue(Fx.call(() -> window.shows(".explore .overview-loss")));
             assertEquals("By ballot", window.text("#overview-grouping"));
-            var grid = Fx.call(() -> (ScrollPane) window.node(".trace .overview-grid"));
+            var grid = Fx.call(() -> (ScrollPane) window.node(".explore .overview-grid"));
             assertTrue(
                     Fx.call(() ->
                             grid.getContent().minWidth(-1) <= grid.getViewportBounds().getWidth()));

@@ -64,7 +64,7 @@ class PartialLogsWindowTest {
             assertTrue(window.text("#conformance-details").contains("next step:\n• MoveRange("));
             assertTrue(window.shows(".cluster-bad"));
             window.click("#open-difference");
-            window.await(window.model().pageProperty(), Page.TRACE::equals);
+            window.await(window.model().pageProperty(), Page.EXPLORE::equals);
             window.screenshot("88-cluster-candidates-trace");
         }
     }
@@ -82,7 +82,7 @@ class PartialLogsWindowTest {
             window.screenshot("89-cluster-inconclusive-dark");
             assertTrue(window.shows(".cluster-caution"));
             window.click("#open-difference");
-            window.await(window.model().pageProperty(), Page.TRACE::equals);
+            window.await(window.model().pageProperty(), Page.EXPLORE::equals);
             window.screenshot("89-cluster-inconclusive-trace-dark");
         }
     }

@@ -75,7 +75,7 @@ class PartitionWindowTest {
                     "replica0: LEADER → FOLLOWER");
             assertTrue(diagram.contains("blocked until state"));
 
-            window.clickLine(".visit-tree", "replica1: PHASE 1 → LEADER");
+            window.clickBranch("replica1: PHASE 1 → LEADER");
             settle(window);
             assertEquals(List.of("replica1: PHASE 1 → LEADER"), current(window).roleChanges());
             window.screenshot("partition-iron-rsl-new-leader");
@@ -192,7 +192,7 @@ class PartitionWindowTest {
     }
 
     @Test
-    void tracePageShowsTheFaultsOfATraceFileAndKeepsThemWhenSavingIt() throws IOException {
+    void traceFileOpensWithItsFaultsAndKeepsThemWhenSaved() throws IOException {
         try (var window = openExample(Theme.LIGHT, "raft")) {
             click(
                     window,
@@ -204,7 +204,7 @@ class PartitionWindowTest {
             var traceFile = saveTrace(window, "partition.itf.json");
             Fx.run(() -> window.model().open(traceFile.toString()));
             window.await(window.model().trace().displayedTraceProperty(), Optional::isPresent);
-            window.await(window.model().pageProperty(), page -> page == Page.TRACE);
+            window.await(window.model().pageProperty(), page -> page == Page.EXPLORE);
             window.screenshot("partition-trace-page");
             assertInOrder(
                     exportDiagram(window, "trace-page"),

@@ -39,13 +39,6 @@ class PictureWindowTest {
             var file = folder.resolve("state.svg");
             save(window, "#save-picture", file);
             assertTrue(Files.readString(file).contains(">lock, epoch 2</text>"));
-
-            window.press(KeyCode.CONTROL, KeyCode.E);
-            window.until("Explore", () -> window.shows(".explore"));
-            window.click(".explore #show-overview");
-            window.click(".explore #show-picture");
-            window.until("the same state", () -> texts(window).contains("lock, epoch 2"));
-            window.screenshot("81-picture-explore");
         }
     }
 
@@ -60,17 +53,14 @@ class PictureWindowTest {
             window.screenshot("85-history");
             save(window, "#save-picture", folder.resolve("history.pdf"));
 
-            window.press(KeyCode.CONTROL, KeyCode.E);
-            window.click(".explore #show-history");
-            window.until("the same history", () -> texts(window).contains("Read → -"));
             window.press(KeyCode.ALT, KeyCode.HOME);
             window.until("the beginning", () -> !texts(window).contains("Read → -"));
-            window.click(".explore #show-state-machine");
+            window.chooseMore("State machine");
             window.until("the servers", () -> window.shows(".explore .machine-box"));
 
             window.open("lock");
             runSearch(window);
-            window.click("#show-state-machine");
+            window.chooseMore("State machine");
             window.until("the state machine", () -> window.shows(".machine-box"));
             window.click("#machine-host");
             window.press(KeyCode.END);

@@ -163,7 +163,7 @@ class PresentationWindowTest {
             window.screenshot("lesson-left-at-question");
             var savedFile = folder.resolve("saved.scenario");
             window.chooseScenario(savedFile);
-            window.click("#save-scenario");
+            window.chooseMore("Save all branches");
             window.await(
                     window.model().explore().scenario().statusMessageProperty(),
                     text -> text.startsWith("Saved"));

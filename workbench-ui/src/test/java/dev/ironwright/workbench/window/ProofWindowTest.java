@@ -172,7 +172,7 @@ class ProofWindowTest {
             window.screenshot("proof-violated-dark");
 
             window.click(".open-trace");
-            window.await(window.model().pageProperty(), Page.TRACE::equals);
+            window.await(window.model().pageProperty(), Page.EXPLORE::equals);
             var trace = window.model().trace().displayedTraceProperty().get().orElseThrow();
             assertEquals("violates WithinCapacity", trace.title());
             assertTrue(trace.configuredModel().describeBounds().endsWith("(default 2)"));
@@ -364,7 +364,7 @@ class ProofWindowTest {
             window.screenshot("proof-not-inductive");
 
             window.click("#claim-details .open-trace");
-            window.await(window.model().pageProperty(), Page.TRACE::equals);
+            window.await(window.model().pageProperty(), Page.EXPLORE::equals);
             var trace = window.model().trace().displayedTraceProperty().get().orElseThrow();
             assertEquals(
                     "breaks NeverThree in Enter from a state that may be unreachable",

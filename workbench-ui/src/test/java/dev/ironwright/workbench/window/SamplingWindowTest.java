@@ -76,7 +76,7 @@ class SamplingWindowTest {
             Fx.run(() -> window.appearance().toggleTheme());
             window.screenshot("73-walks-dark");
             window.click(".open-trace");
-            assertEquals(Page.TRACE, window.model().pageProperty().get());
+            assertEquals(Page.EXPLORE, window.model().pageProperty().get());
             assertTrue(
                     window.text(".banner-headline").startsWith("paxos:forgets-vote violates"),
                     window.text(".banner-headline"));
@@ -90,7 +90,8 @@ class SamplingWindowTest {
             window.open("raft-membership:changes-too-early");
             window.press(KeyCode.F5);
             window.until(
-                    "the counterexample", () -> window.model().pageProperty().get() == Page.TRACE);
+                    "the counterexample",
+                    () -> window.model().pageProperty().get() == Page.EXPLORE);
             window.screenshot("75-deep-bug");
             window.click("#banner-details");
             var detail = window.text(".banner-detail");

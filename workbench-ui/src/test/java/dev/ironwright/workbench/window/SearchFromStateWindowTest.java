@@ -36,9 +36,9 @@ class SearchFromStateWindowTest {
                     window.model().searchRun().stateProperty(),
                     RunState.Finished.class::isInstance);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
-            window.awaitFocus(".trace");
+            window.awaitFocus(".explore:checked");
             window.press(KeyCode.UP);
-            Fx.run(() -> window.tab(3));
+            window.clickTab("Chains");
             var chainStates = awaitChainStates(window, window.model().trace().proofChains());
             window.screenshot("50-chains");
             assertTrue(
@@ -48,11 +48,17 @@ class SearchFromStateWindowTest {
             var before = awaitChainStates(window, window.model().trace().proofChains());
             assertFalse(before.equals(chainStates), before::toString);
 
-            window.press(KeyCode.CONTROL, KeyCode.E);
+            window.chooseMore("Restart");
             window.until(
-                    "the explorer", () -> window.model().explore().explorationTree().isPresent());
-            Fx.run(() -> window.tab(4));
-            assertEquals(before, awaitChainStates(window, window.model().explore().proofChains()));
+                    "the exploration",
+                    () ->
+                            window.model()
+                                    .explore()
+                                    .explorationTree()
+                                    .filter(it -> it.nodeCount() == 1)
+                                    .isPresent());
+            window.chooseMore("Chains");
+            assertEquals(before, awaitChainStates(window, window.model().trace().proofChains()));
             Fx.run(() -> window.appearance().toggleTheme());
             window.screenshot("51-chains-explore-dark");
         }
@@ -66,21 +72,21 @@ class SearchFromStateWindowTest {
             window.await(
                     window.model().searchRun().stateProperty(),
                     RunState.Finished.class::isInstance);
-            window.awaitFocus(".trace");
+            window.awaitFocus(".explore:checked");
             for (int i = 0; i < 4; i++) {
                 window.press(KeyCode.UP);
             }
             window.contextMenu(".sequence", "#trace-menu");
             window.screenshot("52-trace-menu-dark");
             window.press(KeyCode.ESCAPE);
-            window.click("#check-from-here");
+            window.chooseMore("Check from here");
             var found =
                     window.await(
                             window.model().searchRun().stateProperty(),
                             SearchFromStateWindowTest::isFinishedContinuation);
             assertInstanceOf(
                     Verdict.Violated.class, ((RunState.Finished) found).report().verdict());
-            assertEquals(Page.TRACE, window.model().pageProperty().get());
+            assertEquals(Page.EXPLORE, window.model().pageProperty().get());
             assertEquals(9, window.model().trace().stepRowsProperty().get().size() - 1);
             window.screenshot("53-searched-on-dark");
         }
@@ -93,7 +99,7 @@ class SearchFromStateWindowTest {
             window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
             window.until(
                     "the explorer", () -> window.model().explore().explorationTree().isPresent());
-            window.clickLine(".choice-list", "Grant");
+            window.clickAction("Grant");
             window.until(
                     "the step",
                     () ->
@@ -104,7 +110,7 @@ class SearchFromStateWindowTest {
                                             .currentNode()
                                             .depth()
                                     == 1);
-            window.click("#search-from-here");
+            window.chooseMore("Check from here");
             window.await(
                     window.model().searchRun().stateProperty(),
                     SearchFromStateWindowTest::isFinishedContinuation);

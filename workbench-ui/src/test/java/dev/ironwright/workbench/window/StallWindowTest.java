@@ -49,7 +49,7 @@ class StallWindowTest {
             int fault = trace.stall().orElseThrow().lastingFaults().getFirst();
             window.click("#stall-step-" + TraceTree.displayNumber(fault));
             assertEquals(fault, selectedIndex(window));
-            window.click("#explore-stall");
+            Fx.run(() -> window.model().trace().selectState(trace.openingStateIndex()));
             awaitExploration(window, trace.prefixTo(trace.openingStateIndex()));
             window.until("the faults", () -> window.shows(".host-card .host-status"));
             window.screenshot("stalled-state");

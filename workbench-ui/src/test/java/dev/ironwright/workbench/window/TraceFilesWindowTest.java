@@ -33,16 +33,16 @@ class TraceFilesWindowTest {
             window.await(
                     window.model().searchRun().stateProperty(),
                     RunState.Finished.class::isInstance);
-            window.awaitFocus(".trace");
+            window.awaitFocus(".explore:checked");
             window.chooseFiles(page, stored);
             window.press(KeyCode.CONTROL, KeyCode.T);
             window.until("the page", () -> Files.exists(page));
-            window.click("#save-the-trace-as…");
+            window.chooseMore("Save the trace");
             window.until("the trace", () -> Files.exists(stored));
             window.screenshot("55-trace-saved");
             for (var text : texts) {
                 window.chooseFiles(text);
-                window.click("#save-the-trace-as…");
+                window.chooseMore("Save the trace");
                 window.until(text.toString(), () -> Files.exists(text));
             }
             assertTrue(Files.readString(texts.getFirst()).startsWith("@startuml"));
@@ -57,14 +57,12 @@ class TraceFilesWindowTest {
             window.until(
                     "the trace",
                     () -> window.model().trace().stepRowsProperty().get().size() == steps);
-            assertEquals(Page.TRACE, window.model().pageProperty().get());
+            assertEquals(Page.EXPLORE, window.model().pageProperty().get());
             assertEquals(
                     "lock:never-stops", window.model().source().modelNameOrPathProperty().get());
 
             window.chooseFiles(stored);
-            window.click("#compare");
-            window.press(KeyCode.UP);
-            window.press(KeyCode.ENTER);
+            window.compareWith("stored trace");
             window.until("both", () -> window.shows("#divergence"));
             assertEquals("Identical steps", window.text("#divergence"));
 

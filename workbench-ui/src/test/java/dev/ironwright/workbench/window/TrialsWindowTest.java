@@ -10,7 +10,6 @@ import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.sampling.AnalysisViewModel;
 import dev.ironwright.workbench.theme.Theme;
 
-import javafx.scene.control.TabPane;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 
@@ -61,9 +60,9 @@ class TrialsWindowTest {
             window.await(
                     window.model().searchRun().stateProperty(),
                     RunState.Finished.class::isInstance);
-            window.awaitFocus(".trace");
-            Fx.run(() -> ((TabPane) window.node(".state-tabs")).getSelectionModel().selectLast());
-            window.click("#reduce");
+            window.awaitFocus(".explore:checked");
+            window.chooseMore("atomic steps");
+            window.until("its tab", () -> window.shows("#reduce"));
             assertTrue(awaitReport(window, analyses.traceReduction()).contains("Reduced"));
             window.screenshot("79-atomic-steps");
         }

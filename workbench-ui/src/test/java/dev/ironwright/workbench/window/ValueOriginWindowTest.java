@@ -74,7 +74,7 @@ class ValueOriginWindowTest {
             window.until("no origin", () -> !window.shows("#value-origin"));
 
             Fx.run(() -> window.model().trace().selectState(10));
-            clickText(window, ".trace .card-changed .value-link", "c");
+            clickText(window, ".explore .card-changed .value-link", "c");
             awaitOrigin(window, ".log[0] = c is written");
             assertTrue(selectedIndex(window) < 10);
         }
@@ -85,7 +85,7 @@ class ValueOriginWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
             window.open("leader-lease:lends-early");
             window.press(KeyCode.F5);
-            window.awaitFocus(".trace");
+            window.awaitFocus(".explore:checked");
             window.click("#show-sequence");
             var trace = window.model().trace();
             window.screenshot("clocks-sequence");

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.workbench.fixtures.Caches;
-import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.control.Label;
@@ -91,7 +90,7 @@ class WatchWindowTest {
         var window = new OpenWindow(Theme.LIGHT, 1366, 768);
         Fx.run(() -> {
             window.model().trace().showTraces(List.of(run));
-            window.model().pageProperty().set(Page.TRACE);
+            window.model().showLatestTrace();
             window.model().trace().selectLastState();
         });
         return window;

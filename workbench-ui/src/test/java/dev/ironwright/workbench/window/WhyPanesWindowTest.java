@@ -63,7 +63,7 @@ class WhyPanesWindowTest {
             if (explanationText(window).contains("steps")
                     && outcome(window, claimName).isFailure()) {
                 window.click(".open-trace");
-                window.await(window.model().pageProperty(), Page.TRACE::equals);
+                window.await(window.model().pageProperty(), Page.EXPLORE::equals);
                 window.screenshot("61-" + kind + "-trace-dark");
             }
         }

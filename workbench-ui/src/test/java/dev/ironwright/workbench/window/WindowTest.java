@@ -11,7 +11,6 @@ import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
-import dev.ironwright.workbench.trace.detail.DisabledActionsViewModel;
 import dev.ironwright.workbench.trace.detail.StepCodeLocation;
 
 import javafx.scene.control.TreeView;
@@ -77,7 +76,7 @@ class WindowTest {
                     window.model().searchRun().stateProperty(),
                     RunState.Finished.class::isInstance);
             assertInstanceOf(Verdict.Violated.class, verdict(window));
-            assertEquals(Page.TRACE, window.model().pageProperty().get());
+            assertEquals(Page.EXPLORE, window.model().pageProperty().get());
             var last = window.model().trace().stepRowsProperty().get().size() - 1;
             assertEquals(last, window.model().trace().selectedStateIndexProperty().get());
             var code = window.model().trace().codeViewModel();
@@ -93,14 +92,12 @@ class WindowTest {
             window.screenshot("window");
 
             assertKeysSelectStates(window, last);
-            Fx.run(() -> window.tab(1));
+            window.clickTab("Packets");
             window.screenshot("3c-network");
-            Fx.run(() -> window.tab(2));
-            window.await(
-                    window.model().trace().disabledActions().statusProperty(),
-                    DisabledActionsViewModel.EvaluationStatus.Evaluated.class::isInstance);
+            window.clickTab("Actions");
+            window.until("the reasons", () -> window.shows(".choice-list .list-cell:refused"));
             window.screenshot("3d-why-not");
-            Fx.run(() -> window.tab(0));
+            window.clickTab("State");
             Fx.run(() -> window.appearance().toggleTheme());
             window.screenshot("4-violated-dark");
             window.screenshot("5-violated-dark-large", 2560, 1440);
@@ -113,7 +110,7 @@ class WindowTest {
     }
 
     private static void assertKeysSelectStates(OpenWindow window, int last) {
-        window.awaitFocus(".trace");
+        window.awaitFocus(".explore:checked");
         window.press(KeyCode.UP);
         window.press(KeyCode.LEFT);
         assertEquals(last - 2, window.model().trace().selectedStateIndexProperty().get());
@@ -163,7 +160,7 @@ class WindowTest {
                     RunState.Finished.class::isInstance);
             assertInstanceOf(Verdict.Holds.class, verdict(window));
             window.screenshot("12-holds");
-            Fx.run(() -> window.model().pageProperty().set(Page.TRACE));
+            Fx.run(() -> window.model().showLatestTrace());
             window.screenshot("13-goal");
             Fx.run(() -> window.model().pageProperty().set(Page.MODEL));
             window.screenshot("14-lock");

@@ -30,7 +30,7 @@ class ZoomWindowTest {
             window.await(
                     window.model().searchRun().stateProperty(),
                     RunState.Finished.class::isInstance);
-            window.awaitFocus(".trace");
+            window.awaitFocus(".explore:checked");
             window.press(KeyCode.CONTROL, KeyCode.EQUALS);
             window.press(KeyCode.CONTROL, KeyCode.PLUS);
             window.press(KeyCode.CONTROL, KeyCode.EQUALS);
@@ -41,7 +41,7 @@ class ZoomWindowTest {
             assertEquals(18, menuFont(), 0.5, "as large as the window has room for");
             Fx.run(ZoomWindowTest::closeMenus);
             window.press(KeyCode.F1);
-            assertEquals("window.html#traces", window.manual());
+            assertEquals("window.html#the-explore-page", window.manual());
 
             window.press(KeyCode.SHIFT, KeyCode.F11);
             window.until("the diagram alone", () -> !window.shows(".toolbar"));
@@ -69,7 +69,7 @@ class ZoomWindowTest {
             Fx.run(() -> Event.fireEvent(window.node(".toolbar"), wheelUpWithControl()));
             assertTrue(scale(window) > 1);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT0);
-            window.click("#save-the-trace-as…");
+            window.chooseMore("Save the trace");
             window.screenshot("58-usual-size");
         }
     }

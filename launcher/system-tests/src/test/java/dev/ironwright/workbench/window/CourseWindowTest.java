@@ -51,7 +51,7 @@ class CourseWindowTest {
     private static void readCounterexample(OpenWindow window) {
         var hint = window.text("#level-2 .level-hint");
         window.click("#level-2 .level-counterexample");
-        window.await(window.model().pageProperty(), Page.TRACE::equals);
+        window.await(window.model().pageProperty(), Page.EXPLORE::equals);
         assertEquals(hint, window.text(".trace-hint"));
         assertEquals("“At most one value is chosen” is violated", window.text(".banner-claim"));
         assertFalse(Fx.call(() -> window.shows(".banner-evidence")));
@@ -164,7 +164,7 @@ class CourseWindowTest {
             assertEquals(0, awaitGrade(window).earnedPoints());
             window.screenshot("course-lab-failed-dark");
             window.click("#level-1 .level-counterexample");
-            window.await(window.model().pageProperty(), Page.TRACE::equals);
+            window.await(window.model().pageProperty(), Page.EXPLORE::equals);
 
             window.click("#page-start");
             window.click("#lesson-paxos");

@@ -50,11 +50,6 @@ public final class ActionListView extends VBox {
                 .subscribe(loadStatus -> listView.setPlaceholder(placeholderFor(loadStatus)));
     }
 
-    /// Takes the focus, so that the arrow keys choose at once.
-    public void takeFocus() {
-        listView.requestFocus();
-    }
-
     private HBox createHeader() {
         var countLabel = new Label();
         countLabel.getStyleClass().add("badge-quiet");
@@ -62,7 +57,7 @@ public final class ActionListView extends VBox {
                 .visibleRows()
                 .subscribe(_ ->
                         countLabel.setText("%s enabled".formatted(viewModel.countEnabledSteps())));
-        var showDisabledCheckBox = new CheckBox("Disabled");
+        var showDisabledCheckBox = new CheckBox("Why not?");
         showDisabledCheckBox.setId("disabled-too");
         showDisabledCheckBox.setTooltip(
                 Buttons.createTooltip("Also list disabled actions and their reasons"));
@@ -76,13 +71,8 @@ public final class ActionListView extends VBox {
                         Shortcut.RANDOM_STEP.label("A random step"),
                         viewModel::takeRandomStep);
         randomButton.setId("random-step");
-        var header =
-                new HBox(
-                        Panes.headingLabel("Actions"),
-                        countLabel,
-                        Panes.spacer(),
-                        randomButton,
-                        showDisabledCheckBox);
+        var header = new HBox(countLabel, Panes.spacer(), randomButton, showDisabledCheckBox);
+
         header.setAlignment(Pos.CENTER_LEFT);
         header.getStyleClass().add("pane-head");
         return header;

@@ -91,7 +91,7 @@ public final class ExplorationHistory {
 
     private static boolean isWorthKeeping(ExplorationSession session) {
         var nodes = session.tree().allNodes();
-        return nodes.size() > 1
+        return session.tree().hasOwnSteps()
                 || nodes.stream()
                         .anyMatch(node ->
                                 !node.notes().isEmpty()

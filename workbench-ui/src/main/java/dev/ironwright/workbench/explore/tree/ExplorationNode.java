@@ -277,6 +277,11 @@ public final class ExplorationNode {
         return incomingTransition.filter(step::equals).isPresent();
     }
 
+    /// Makes the active path end here. The children remain.
+    void forgetLastVisitedChild() {
+        lastVisitedChild = Optional.empty();
+    }
+
     /// Marks the path to this node as the most recent one.
     void markPathAsLastVisited() {
         var node = this;

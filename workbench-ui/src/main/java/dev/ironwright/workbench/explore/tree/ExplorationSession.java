@@ -7,6 +7,7 @@ import dev.ironwright.reports.intervention.ManualExecution;
 import dev.ironwright.workbench.explore.steps.ExploredModel;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.InteractiveExplorer.ClaimResults;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import java.util.List;
 
@@ -67,6 +68,21 @@ public record ExplorationSession(
         return configuredModel.equals(searchedModel)
                 || configuredModel.loadedModel().model().equals(searchedModel.loadedModel().model())
                         && searchedModel.prefixTrace().filter(tree::contains).isPresent();
+    }
+
+    /// Returns true if a trace of the checker can be a branch of this tree. A first state that may
+    /// be unreachable must not appear among the initial states, so it needs a tree of its own.
+    public boolean accepts(DisplayedTrace checked) {
+        return includesTracesOf(checked.configuredModel())
+                && tree.roots().stream()
+                        .anyMatch(it -> it.state().equals(checked.trace().initial()));
+    }
+
+    /// Returns true if the tree starts with a counterexample to induction.
+    public boolean mayStartUnreachable() {
+        return tree.latestCheckedTrace()
+                .filter(it -> it.outcome() == DisplayedTrace.TraceOutcome.NOT_INDUCTIVE)
+                .isPresent();
     }
 
     public boolean hasSameTree(ExplorationSession otherSession) {

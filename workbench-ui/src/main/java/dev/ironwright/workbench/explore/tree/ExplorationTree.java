@@ -4,10 +4,13 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.reports.intervention.UserInterventions;
 import dev.ironwright.workbench.explore.steps.EnabledStep;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -20,9 +23,22 @@ public final class ExplorationTree {
     private final List<ExplorationNode> roots = new ArrayList<>();
     private ExplorationNode currentNode;
 
+    /// The traces that the checker wrote, by their last nodes. The latest one comes last.
+    private final Map<ExplorationNode, DisplayedTrace> checkedTraces = new LinkedHashMap<>();
+
     public ExplorationTree(GlobalState initialState) {
         currentNode = ExplorationNode.root(initialState);
         roots.add(currentNode);
+    }
+
+    /// Creates a tree whose only branch is a trace of the checker.
+    public ExplorationTree(DisplayedTrace checked) {
+        this(checked.trace().initial());
+        checked.injectedFaults()
+                .ifPresent(it ->
+                        currentNode.setInterventions(
+                                it.execution().interventionsByState().getFirst()));
+        addCheckedTrace(checked);
     }
 
     /// Returns the visited initial states, in the order of their first visit.
@@ -99,7 +115,7 @@ public final class ExplorationTree {
             return Optional.empty();
         }
         ExplorationHistory.UndoableEdit edit =
-                currentNode.children().isEmpty()
+                currentNode.children().isEmpty() && !checkedTraces.containsKey(currentNode)
                         ? new InterventionEdit(currentNode, newInterventions)
                         : new BranchCreation(
                                 this, currentNode.copyWithInterventions(newInterventions));
@@ -247,6 +263,68 @@ public final class ExplorationTree {
                     roots.add(root);
                     return root;
                 });
+    }
+
+    /// Adds a trace of the checker as a branch, makes that the active path and returns its nodes.
+    /// The branch has only the trace's own faults, so it shares no state that has others.
+    public List<ExplorationNode> addCheckedTrace(DisplayedTrace checked) {
+        var trace = checked.trace();
+        var faults =
+                checked.injectedFaults()
+                        .map(it -> it.execution().interventionsByState())
+                        .orElseGet(
+                                () -> Collections.nCopies(trace.length(), UserInterventions.NONE));
+        int firstOutside = firstStateOutsideBounds(checked);
+        var nodes = new ArrayList<>(List.of(getOrCreateRoot(trace.initial(), faults.getFirst())));
+        for (var step : trace.transitions()) {
+            int index = nodes.size();
+            nodes.add(
+                    nodes.getLast()
+                            .getOrCreateChild(step, index >= firstOutside, faults.get(index)));
+        }
+        moveTo(nodes.getLast());
+        currentNode.forgetLastVisitedChild();
+        checkedTraces.remove(currentNode);
+        checkedTraces.put(currentNode, checked);
+        return nodes;
+    }
+
+    /// A trace leaves the bounds in the fair run of a suspected stall, or where it follows the
+    /// user's steps out of them.
+    private int firstStateOutsideBounds(DisplayedTrace checked) {
+        var steps = checked.trace().transitions();
+        for (var node : currentNode.pathFromRoot()) {
+            int depth = node.depth();
+            if (depth > steps.size()
+                    || depth > 0
+                            && !node.incomingTransition()
+                                    .equals(Optional.of(steps.get(depth - 1)))) {
+                break;
+            }
+            if (node.isOutOfBounds()) {
+                return depth;
+            }
+        }
+        return checked.withinBounds().length();
+    }
+
+    /// Returns the trace of the checker that ends in a node, if there is one.
+    public Optional<DisplayedTrace> checkedTraceEndingIn(ExplorationNode node) {
+        return Optional.ofNullable(checkedTraces.get(node));
+    }
+
+    /// Returns the trace of the checker that was opened last, even if the user has left it.
+    public Optional<DisplayedTrace> latestCheckedTrace() {
+        return checkedTraces.values().stream().reduce((_, later) -> later);
+    }
+
+    /// Returns true if the user has taken a step that no trace of the checker contains.
+    boolean hasOwnSteps() {
+        return allNodes().stream()
+                .anyMatch(it ->
+                        it.depth() > 0
+                                && it.children().isEmpty()
+                                && !checkedTraces.containsKey(it));
     }
 
     /// Adds a trace to the tree, moves to its start and returns its nodes.

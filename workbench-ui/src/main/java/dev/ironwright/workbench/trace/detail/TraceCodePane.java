@@ -20,7 +20,8 @@ import java.util.stream.IntStream;
 /// The selected step's code in the model and in the implementation, above the trace's claim.
 /// If three panes would be cramped, the claim appears only in the last state.
 public final class TraceCodePane extends VBox {
-    private static final double HEIGHT_FOR_THREE_PANES = 720;
+    private static final double HEIGHT_FOR_THREE_PANES = 690;
+    private static final double MIN_PANE_FRACTION = 0.2;
 
     private final StepCodeViewModel viewModel;
     private final SplitPane split;
@@ -79,6 +80,10 @@ public final class TraceCodePane extends VBox {
         viewModel.lastStateProperty().subscribe(_ -> updatePanes());
         viewModel.runsActionProperty().subscribe(_ -> updatePanes());
         heightProperty().subscribe(_ -> Platform.runLater(this::updatePanes));
+        split.heightProperty().subscribe(_ -> shareHeight());
+        for (var pane : List.of(stepView, generatedView, claimView)) {
+            pane.minHeightProperty().bind(split.heightProperty().multiply(MIN_PANE_FRACTION));
+        }
     }
 
     private Label createStatusLabel() {
@@ -129,15 +134,21 @@ public final class TraceCodePane extends VBox {
         if (split.getItems().stream().anyMatch(it -> it.isFocusWithin() && !panes.contains(it))) {
             requestFocus();
         }
-        split.getItems().retainAll(panes);
-        for (int i = 0; i < panes.size(); i++) {
-            if (!split.getItems().contains(panes.get(i))) {
-                split.getItems().add(i, panes.get(i));
-            }
-        }
-        split.setDividerPositions(
-                IntStream.range(1, panes.size())
-                        .mapToDouble(i -> (double) i / panes.size())
-                        .toArray());
+        Panes.replaceItems(split.getItems(), panes);
+        shareHeight();
+    }
+
+    /// A split pane overwrites the positions in the first layout of a new item.
+    private void shareHeight() {
+        Runnable position =
+                () -> {
+                    int count = split.getItems().size();
+                    split.setDividerPositions(
+                            IntStream.range(1, count)
+                                    .mapToDouble(i -> (double) i / count)
+                                    .toArray());
+                };
+        position.run();
+        Panes.runAfterLayout(this, position);
     }
 }
