@@ -62,7 +62,7 @@ class ScenarioTest {
     }
 
     @Test
-    void scenarioBeyondTheModelBoundsReplaysWithLiftBoundsButCannotStartASearch()
+    void scenarioBeyondTheModelBoundsReplaysWithLiftBoundsAndIsNeverAnsweredWithNo()
             throws IOException {
         var step = "server0: StartElection\n";
         var boundedScenario = "Three terms\nmodel: raft\n" + step + step;
@@ -71,8 +71,55 @@ class ScenarioTest {
         var run = Run.of("scenario", unboundedScenario);
         assertEquals(0, run.exit());
         assertTrue(run.out().contains("leave the checked bounds"), run.out());
+        var found = Run.of("scenario", unboundedScenario, "--until", "server0.term == 4");
+        assertEquals(0, found.exit());
+        assertTrue(
+                found.out().endsWith("checked bounds:\n  server0: StartElection\n"), found.out());
+        var missed =
+                Run.of(
+                        "scenario",
+                        unboundedScenario,
+                        "--until",
+                        "server0.term == 0",
+                        "--max-states",
+                        "50");
+        assertEquals(78, missed.exit());
+        assertTrue(missed.out().contains("Not found in "), missed.out());
+    }
+
+    @Test
+    void searchKeepsTheStoppedHostsUnlessFaultsAreIgnored() throws IOException {
+        var stopped = file(STORY + "#@ stopped host1\n");
+        var kept = Run.of("scenario", stopped, "--until", "host1.held == true");
+        assertEquals(18, kept.exit());
+        assertTrue(
+                kept.out().replaceAll("\\s+", " ").contains("while the injected faults last"),
+                kept.out());
+        var whole = folder.resolve("whole.scenario");
+        var ignored =
+                Run.of(
+                        "scenario",
+                        stopped,
+                        "--until",
+                        "host1.held == true",
+                        "--ignore-faults",
+                        "--scenario",
+                        whole.toString());
+        assertEquals(0, ignored.exit(), ignored.err());
+        assertTrue(Files.readString(whole).startsWith(STORY + "#@ none\nhost1: Accept"));
+    }
+
+    @Test
+    void negativeAnswerNamesTheBoundsAndTheOneToRaise() throws IOException {
+        var alone = file("Alone\nmodel: raft\n#@ stopped server1\n#@ stopped server2\n");
+        var run = Run.of("scenario", alone, "--until", "server0.term == 3");
+        assertEquals(18, run.exit());
+        assertTrue(run.out().contains("No, with terms ≤ 2, entries ≤ 2"), run.out());
+        assertTrue(run.out().contains("--set terms=3"), run.out());
         assertEquals(
-                151, Run.of("scenario", unboundedScenario, "--until", "server0.term == 4").exit());
+                0,
+                Run.of("scenario", alone, "--until", "server0.term == 3", "--set", "terms=3")
+                        .exit());
     }
 
     @Test
@@ -236,6 +283,9 @@ class ScenarioTest {
                     lock:keeps-the-lock      | --violation       | MutualExclusion        | 0
                     lock                     | --until           | host0.epoch == 100     | 18
                     lock                     | --until           | host0                  | 151
+                    lock                     | --until           | host0.epok == 1        | 151
+                    lock                     | --until           | host9.epoch == 1       | 151
+                    lock:keeps-the-lock      | --until           | mutualexclusion        | 0
                     """)
     void scenarioCommandCanSearchFromAModelNameInsteadOfAScenarioFile(
             String model, String option, String value, int exit) {
@@ -264,8 +314,7 @@ class ScenarioTest {
     void incompleteSearchExitsWithStatus78() {
         var run = Run.of("scenario", "lock", "--until", "host0.epoch == 4", "--max-depth", "3");
         assertEquals(78, run.exit());
-        var expected = "Not found: a state where host0.epoch == 4.";
-        assertTrue(run.verdict().startsWith(expected), run.verdict());
+        assertTrue(run.out().contains("host0.epoch == 4?\nNot found in "), run.out());
     }
 
     @Test

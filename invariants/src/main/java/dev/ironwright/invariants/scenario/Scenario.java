@@ -152,13 +152,6 @@ public record Scenario(
         return withLines(Stream.concat(lines.stream(), Stream.of(line)).toList());
     }
 
-    /// Returns a copy extended by a trace that starts in its last state.
-    public Scenario extendedBy(Instance modelInstance, Trace continuation) {
-        return withLines(
-                Stream.concat(lines.stream(), stepLinesOf(modelInstance, continuation).stream())
-                        .toList());
-    }
-
     /// Returns a line for each step of a trace, which may start in any state.
     public static List<ScenarioLine> stepLinesOf(Instance modelInstance, Trace trace) {
         return new ScenarioWriter(modelInstance).stepLinesOf(trace);

@@ -35,13 +35,18 @@ final class StatePathResolver {
             }
         }
 
-        record Unresolved(String reason) implements PathResolution {}
+        /// @param isPermanent whether the path resolves in no other state either
+        record Unresolved(String reason, boolean isPermanent) implements PathResolution {
+            Unresolved(String reason) {
+                this(reason, false);
+            }
+        }
     }
 
     /// Returns the failure message of a condition, or empty if it holds.
     Optional<String> failureMessage(FieldCondition condition) {
         return switch (resolvePath(condition.fieldPath())) {
-            case PathResolution.Unresolved(var reason) -> Optional.of(reason);
+            case PathResolution.Unresolved(var reason, var _) -> Optional.of(reason);
             case PathResolution.ResolvedValue(var value, var _) ->
                     conditionHolds(condition, value)
                             ? Optional.empty()
@@ -49,6 +54,32 @@ final class StatePathResolver {
                                     condition.fieldPath()
                                             + " is "
                                             + ValuePattern.exactPatternOf(value));
+        };
+    }
+
+    Optional<String> unknownName(FieldCondition condition) {
+        var expected = condition.expectedValue();
+        return switch (resolvePath(condition.fieldPath())) {
+            case PathResolution.Unresolved(var reason, var isPermanent) ->
+                    Optional.of(reason).filter(_ -> isPermanent);
+            case PathResolution.ResolvedValue(Enum<?> value, Class<?> type)
+                    when type.isEnum() && !expected.toString().contains(".") -> {
+                var constants = List.of(value.getDeclaringClass().getEnumConstants());
+                yield constants.stream().anyMatch(expected::matches)
+                        ? Optional.empty()
+                        : Optional.of(
+                                "%s is never %s; use one of %s"
+                                        .formatted(condition.fieldPath(), expected, constants));
+            }
+            case PathResolution.ResolvedValue(Number _, var _)
+                    when expected instanceof ValuePattern.WordPattern(var operand)
+                            && Character.isLetter(operand.charAt(0))
+                            && resolvePath(operand)
+                                    instanceof
+                                    PathResolution.Unresolved(var reason, var isPermanent)
+                            && isPermanent ->
+                    Optional.of(reason);
+            case PathResolution.ResolvedValue _ -> Optional.empty();
         };
     }
 
@@ -182,7 +213,8 @@ final class StatePathResolver {
                 "there is no %s in the state; use one of %s"
                         .formatted(
                                 rootName,
-                                state.hosts().stream().map(hostState -> hostState.id()).toList()));
+                                state.hosts().stream().map(hostState -> hostState.id()).toList()),
+                true);
     }
 
     private static Object unwrapOptional(Object value) {
@@ -203,15 +235,21 @@ final class StatePathResolver {
             case List<?> list when memberName.equals("last") && !list.isEmpty() ->
                     new PathResolution.ResolvedValue(
                             list.getLast(), AnswerTypes.typeArgument(type, 0));
-            case Record record -> resolveRecordMember(record, memberName);
+            case Record record -> resolveRecordMember(record, type, memberName);
             default ->
                     new PathResolution.Unresolved(
                             "there is no %s in %s"
-                                    .formatted(memberName, ValuePattern.exactPatternOf(value)));
+                                    .formatted(memberName, ValuePattern.exactPatternOf(value)),
+                            value instanceof Collection<?> && !memberName.equals("last"));
         };
     }
 
-    private static PathResolution resolveRecordMember(Record record, String memberName) {
+    private static PathResolution resolveRecordMember(Record record, Type type, String memberName) {
+        // In another state, the value may be another case of an interface, which has the member.
+        boolean isOnlyCase =
+                type.equals(record.getClass())
+                        && Arrays.stream(record.getClass().getInterfaces())
+                                .noneMatch(Class::isSealed);
         return ValuePatternMatcher.componentValue(record, memberName)
                 .or(() ->
                         findAccessorMethod(record, memberName)
@@ -228,7 +266,8 @@ final class StatePathResolver {
                                         .formatted(
                                                 memberName,
                                                 record.getClass().getSimpleName(),
-                                                fieldNames(record))));
+                                                fieldNames(record)),
+                                isOnlyCase));
     }
 
     private static List<String> fieldNames(Record record) {

@@ -5,9 +5,8 @@ import com.google.gson.annotations.SerializedName;
 
 import dev.ironwright.invariants.scenario.AnswerGrade;
 import dev.ironwright.invariants.scenario.ReplayResult;
-import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
-import dev.ironwright.invariants.scenario.ShortestPathFinder.PathResult;
+import dev.ironwright.operations.explore.Answer;
 import dev.ironwright.protocols.model.Instance;
 
 import org.jspecify.annotations.Nullable;
@@ -80,11 +79,13 @@ public record ScenarioJson(
 
     /// Converts the result of a replay.
     ///
-    /// @param searchResult the result of the search for a continuation, if one was requested
+    /// @param answer the answer to the question about the last state, if one was asked
+    /// @param continuation the lines of that answer
     /// @param trace all steps, in the Informal Trace Format
     public static ScenarioJson of(
             ReplayResult replayResult,
-            Optional<PathResult> searchResult,
+            Optional<Answer> answer,
+            List<ScenarioLine> continuation,
             Instance instance,
             Optional<JsonObject> trace) {
         var scenario = replayResult.scenario();
@@ -100,7 +101,12 @@ public record ScenarioJson(
                         replayResult.notes(), it -> new NoteJson(it.stepCount(), it.line().text())),
                 Json.mapToList(replayResult.checkResults(), ScenarioJson::assertionResultJson),
                 List.copyOf(replayResult.failureMessages()),
-                searchResult.map(it -> continuationOf(it, instance)).orElse(null),
+                answer.map(it ->
+                                new ContinuationJson(
+                                        it instanceof Answer.Yes,
+                                        it instanceof Answer.No,
+                                        stepLines(continuation)))
+                        .orElse(null),
                 trace.orElse(null),
                 Json.mapToList(replayResult.questions(), ScenarioJson::questionJson));
     }
@@ -119,14 +125,6 @@ public record ScenarioJson(
                 question.line().valuePath(),
                 question.line().answer().map(Object::toString).orElse(null),
                 Json.kebabCaseName(question.grade()));
-    }
-
-    private static ContinuationJson continuationOf(PathResult searchResult, Instance instance) {
-        return searchResult instanceof PathResult.PathFound(var trace, var _)
-                ? new ContinuationJson(
-                        true, false, stepLines(Scenario.stepLinesOf(instance, trace)))
-                : new ContinuationJson(
-                        false, searchResult instanceof PathResult.Unreachable, List.of());
     }
 
     private static List<String> stepLines(List<ScenarioLine> lines) {

@@ -9,7 +9,9 @@ import dev.ironwright.invariants.scenario.AnswerGrade;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
-import dev.ironwright.invariants.scenario.ShortestPathFinder.PathResult;
+import dev.ironwright.operations.explore.Answer;
+import dev.ironwright.operations.explore.Question;
+import dev.ironwright.operations.explore.SearchScope;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.reports.TextFormat;
 import dev.ironwright.reports.intervention.ManualExecution;
@@ -18,7 +20,6 @@ import dev.ironwright.reports.text.TraceText;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -250,46 +251,34 @@ public final class ScenarioText {
         return answerCount == 0 ? "" : ", " + TextFormat.formatCount(answerCount, "right answer");
     }
 
-    /// Reports the result of searching for a continuation of the scenario.
+    /// Formats a question about the scenario's last state, and its answer.
     ///
-    /// @param targetDescription a description of the target state
-    public String searchResultSentence(PathResult searchResult, String targetDescription) {
-        return switch (searchResult) {
-            case PathResult.PathFound(var trace, var _) when trace.transitions().isEmpty() ->
-                    style.styleSuccess("Already reached: ") + targetDescription + ".";
-            case PathResult.PathFound(var trace, var _) ->
-                    style.styleSuccess("Shortest continuation to ")
-                            + targetDescription
-                            + ", "
-                            + TextFormat.formatCount(trace.transitions().size(), "step")
-                            + ":";
-            case PathResult.Unreachable(var searchStatistics) ->
-                    style.styleError("No continuation leads to ")
-                            + targetDescription
-                            + ": all "
-                            + TextFormat.formatCount(searchStatistics.distinct(), "state")
-                            + " reachable from here were explored.";
-            case PathResult.Inconclusive(var reachedLimit, var searchStatistics) ->
-                    style.styleWarning("Not found: ")
-                            + targetDescription
-                            + ". The search reached its limit on "
-                            + reachedLimit.name().toLowerCase(Locale.ROOT)
-                            + " after "
-                            + TextFormat.formatCount(searchStatistics.distinct(), "state")
-                            + ".";
-            case PathResult.ModelFailed(var error, var _) ->
-                    style.styleError("The model failed during the search: ") + error.what();
+    /// @param continuation the lines that lead to the target
+    public List<String> answerLines(
+            Question question, Answer answer, List<ScenarioLine> continuation) {
+        var text = answer.text() + (continuation.isEmpty() ? "." : ":");
+        var styledText =
+                switch (answer) {
+                    case Answer.Yes _ -> style.styleSuccess(text);
+                    case Answer.NotFound _ -> style.styleWarning(text);
+                    case Answer.No _, Answer.Failed _ -> style.styleError(text);
+                };
+        var lines = new ArrayList<>(wrap("Can it happen that " + question.text() + "?", "  "));
+        lines.addAll(wrap(styledText, "  "));
+        continuation.forEach(line -> lines.add("  " + line));
+        if (answer instanceof Answer.No no) {
+            no.widerScope().ifPresent(scope -> lines.addAll(wrap(adviceFor(scope), "  ")));
+        }
+        return lines;
+    }
+
+    private static String adviceFor(SearchScope scope) {
+        return switch (scope) {
+            case SearchScope.Within(var raised) ->
+                    "To search further, add --set %s=%s."
+                            .formatted(raised.getLast().name(), raised.getLast().value());
+            case SearchScope.BeyondBounds _ ->
+                    "To search beyond these bounds, end a scenario with the line `lift bounds`.";
         };
-    }
-
-    /// Returns the steps of a continuation in scenario syntax.
-    public List<String> stepLines(PathResult searchResult) {
-        return searchResult instanceof PathResult.PathFound(var trace, var _)
-                ? stepLines(trace)
-                : List.of();
-    }
-
-    private List<String> stepLines(Trace trace) {
-        return Scenario.stepLinesOf(instance, trace).stream().map(line -> "  " + line).toList();
     }
 }

@@ -30,6 +30,10 @@ import java.util.function.UnaryOperator;
 /// Takes steps for the user: one at a time while playing, or a whole run at once.
 public final class PlaybackViewModel {
     private static final String CANCELLED_MESSAGE = "The run was cancelled.";
+    private static final String QUIET_MESSAGE =
+            "The system is quiet. Fire a timeout or take an action to continue.";
+    private static final String REPEATING_MESSAGE =
+            "The run has ended, because the remaining automatic steps repeat earlier ones.";
 
     private final ExploreViewModel exploreViewModel;
     private final BackgroundJob<Void> schedulerJob;
@@ -41,6 +45,7 @@ public final class PlaybackViewModel {
     /// The commands that wait for a run to end, or for the steps of the current state.
     private final Deque<Consumer<AvailableSteps>> pendingCommands = new ArrayDeque<>();
 
+    private StepScheduler playScheduler = StepScheduler.forPlayback(random.split());
     private boolean isRunningCommands;
 
     /// Whether a run was cancelled by the move that is being made.
@@ -53,6 +58,7 @@ public final class PlaybackViewModel {
                 .subscribe((_, _) -> runPendingCommands());
         this.exploreViewModel = exploreViewModel;
         schedulerJob = new BackgroundJob<>(threads);
+        isPlaying.subscribe((_, _) -> playScheduler = StepScheduler.forPlayback(random.split()));
         // The status line shows one message, so a newer one replaces that of the last run.
         exploreViewModel
                 .scenario()
@@ -91,7 +97,7 @@ public final class PlaybackViewModel {
         if (currentNode.get().lastVisitedChild().isPresent()) {
             exploreViewModel.stepForward();
         } else if (availableSteps.isPresent()) {
-            var scheduler = StepScheduler.forPlayback(random.split());
+            var scheduler = playScheduler;
             runScheduler(
                     _ ->
                             stepsOfState ->
@@ -119,11 +125,11 @@ public final class PlaybackViewModel {
                                 .updateInterventions(it -> it.withArrivedPackets(arrivedPackets));
                     }
                     addScheduledSteps(runResult, "Run until quiet", "", arrivedPackets);
-                    if (runResult.finalSteps().isPresent()) {
-                        resultMessage.set(
-                                "The system is quiet. Fire a timeout or take an action to"
-                                        + " continue.");
-                    }
+                    runResult
+                            .finalSteps()
+                            .ifPresent(it ->
+                                    resultMessage.set(
+                                            it.isQuiet() ? QUIET_MESSAGE : REPEATING_MESSAGE));
                 });
     }
 

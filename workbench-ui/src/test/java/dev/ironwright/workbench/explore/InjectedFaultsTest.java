@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.diagrams.SequenceDiagram;
 import dev.ironwright.diagrams.SequenceDiagramBuilder;
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.Step;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.reports.intervention.NetworkFaults;
@@ -23,12 +24,15 @@ import dev.ironwright.workbench.services.BackendServices;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Tests partitions, cut links, refusals and the outline of visited states without a window.
@@ -64,6 +68,32 @@ class InjectedFaultsTest {
         assertTrue(
                 explore.availableSteps().orElseThrow().packetsInFlightOrRefused().stream()
                         .noneMatch(it -> it.isRefused()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void packetOfALaterViewIsDeliveredAfterItsInboxWasRead(boolean untilQuiet) {
+        begin("viewstamped-replication");
+        run(() ->
+                explore.hosts()
+                        .updateInterventions(it -> it.withStopToggled(new HostId("replica", 0))));
+        IntStream.of(1, 2, 2)
+                .forEach(i -> run(() -> explore.playback().fireTimeout(new HostId("replica", i))));
+        for (int i = 0; i < (untilQuiet ? 1 : 5); i++) {
+            run(
+                    untilQuiet
+                            ? explore.playback()::runUntilQuiescent
+                            : explore.playback()::deliverAllPackets);
+        }
+        assertTrue(
+                currentNode().traceFromRoot().transitions().stream()
+                        .anyMatch(it ->
+                                it.step() instanceof Step.Taken step
+                                        && step.host().equals(new HostId("replica", 2))
+                                        && step.action()
+                                                .getClass()
+                                                .getSimpleName()
+                                                .equals("BeginView")));
     }
 
     @Test

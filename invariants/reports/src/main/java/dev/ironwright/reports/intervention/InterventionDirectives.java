@@ -78,13 +78,23 @@ public final class InterventionDirectives {
                 : Optional.empty();
     }
 
+    /// Returns true if the line ends the scenario's own path, or one of its saved branches.
+    public static boolean startsBranch(ScenarioLine line) {
+        return directiveOf(line).filter(it -> it.startsWith("branch ")).isPresent();
+    }
+
+    /// Returns true if the line is one of the directives in the table above.
+    public static boolean isIntervention(ScenarioLine line) {
+        return directiveOf(line).filter(INTERVENTION_PATTERN.asMatchPredicate()).isPresent();
+    }
+
     /// Returns the directives of a scenario's own path, by the index of the state that they follow.
     public static ListMultimap<Integer, String> byStateIndex(List<ScenarioLine> lines) {
         var directivesByState = ArrayListMultimap.<Integer, String>create();
         int stateIndex = 0;
         for (var line : lines) {
             var directive = directiveOf(line);
-            if (directive.filter(it -> it.startsWith("branch ")).isPresent()) {
+            if (startsBranch(line)) {
                 break;
             }
             stateIndex += line instanceof ScenarioLine.StepLine ? 1 : 0;

@@ -2,6 +2,7 @@ package dev.ironwright.launcher.cli.check;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.liveness.GoalObstacle;
 import dev.ironwright.invariants.liveness.UnreachedGoalExplainer;
 import dev.ironwright.invariants.scenario.ShortestPathFinder;
@@ -11,7 +12,6 @@ import dev.ironwright.launcher.cli.common.ExplainedReport;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
-import dev.ironwright.launcher.cli.trace.ContinuationTarget;
 import dev.ironwright.launcher.cli.trace.StartState;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.InterruptHandler;
@@ -88,8 +88,19 @@ record GoalSearch(
             console.print(Json.serialize(json));
         }
         return writtenTrace.exitCode() == ExitCode.OK
-                ? ContinuationTarget.exitCode(searchResult)
+                ? exitCode(searchResult)
                 : writtenTrace.exitCode();
+    }
+
+    private static ExitCode exitCode(ShortestPathFinder.PathResult searchResult) {
+        return switch (searchResult) {
+            case ShortestPathFinder.PathResult.PathFound _ -> ExitCode.OK;
+            case ShortestPathFinder.PathResult.Unreachable _ -> ExitCode.UNREACHED;
+            case ShortestPathFinder.PathResult.Inconclusive(var reachedLimit, var _) ->
+                    reachedLimit == Verdict.Limit.CANCELLED ? ExitCode.INTERRUPTED : ExitCode.LIMIT;
+            case ShortestPathFinder.PathResult.ModelFailed(var error, var _) ->
+                    ExitCode.ofSearchError(error.kind());
+        };
     }
 
     private List<GoalObstacle> findObstacles(

@@ -2,11 +2,9 @@ package dev.ironwright.launcher.cli.trace;
 
 import com.google.gson.JsonObject;
 
-import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioReplayer;
-import dev.ironwright.invariants.scenario.ShortestPathFinder;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
@@ -24,7 +22,6 @@ import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.reports.intervention.ManualExecution;
 import dev.ironwright.reports.itf.TraceInterventions;
 import dev.ironwright.reports.itf.TraceNote;
-import dev.ironwright.reports.text.LineWrapper;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -47,9 +44,12 @@ public final class ScenarioCommand implements Command {
                     OptionSpecs.valueOption(
                             "--until",
                             "CONDITION",
-                            "continues until this condition holds, such as",
+                            "continues to a described goal or claim, or a condition:",
                             Shell.current()
                                     .quote("acceptor0.promised == 2 and learner0.learned != none")),
+                    OptionSpecs.flagOption(
+                            Continuation.IGNORE_FAULTS,
+                            "ends the stops, partitions and drops before the search"),
                     OptionSpecs.setBoundOption(),
                     OptionSpecs.networkOption(),
                     OptionSpecs.workersOption(),
@@ -101,18 +101,13 @@ public final class ScenarioCommand implements Command {
             return listScenarios(options, console);
         }
         var scenarioChoice = ScenarioChoice.of(options.positionalArgument(0).get());
-        if (scenarioChoice.scenario().stepCountWithinBounds().isPresent()
-                && (options.hasOption("--trace") || ContinuationTarget.of(options).isPresent())) {
-            throw CommandFailure.usageError(
-                    "a scenario that lifts the bounds cannot be continued by a search or stored as"
-                            + " a trace",
-                    "Replace its `lift bounds` line with `set:` lines that raise the bounds.");
-        }
+        requireTraceWithinBounds(scenarioChoice.scenario(), options);
         var runResult =
                 replayAndContinue(
                         scenarioChoice,
                         options,
                         traceFile.isStandardOutput() ? console.redirectedToErr() : console);
+        requireTraceWithinBounds(runResult.completeScenario(), options);
         var trace = runResult.toItfTrace();
         var execution = runResult.manualExecution();
         if (traceExport.isPresent() && execution.isPresent()) {
@@ -135,7 +130,11 @@ public final class ScenarioCommand implements Command {
                     Json.serialize(
                             ScenarioJson.of(
                                     runResult.replayResult(),
-                                    runResult.continuationResult(),
+                                    runResult.continuation().map(Continuation::answer),
+                                    runResult
+                                            .continuation()
+                                            .map(Continuation::lines)
+                                            .orElse(List.of()),
                                     runResult.loadedModel().instance(),
                                     trace)));
         }
@@ -144,6 +143,14 @@ public final class ScenarioCommand implements Command {
                 .filter(exitCode -> exitCode != ExitCode.OK)
                 .findFirst()
                 .orElse(ExitCode.OK);
+    }
+
+    private static void requireTraceWithinBounds(Scenario scenario, ParsedOptions options) {
+        if (scenario.stepCountWithinBounds().isPresent() && options.hasOption("--trace")) {
+            throw CommandFailure.usageError(
+                    "a scenario that lifts the bounds cannot be stored as a trace",
+                    "Replace its `lift bounds` line with `set:` lines that raise the bounds.");
+        }
     }
 
     private static ExitCode listScenarios(ParsedOptions options, Console console) {
@@ -159,7 +166,7 @@ public final class ScenarioCommand implements Command {
     private record ScenarioRunResult(
             LoadedModel loadedModel,
             ReplayResult replayResult,
-            Optional<ShortestPathFinder.PathResult> continuationResult) {
+            Optional<Continuation> continuation) {
 
         ExitCode exitCode() {
             if (!replayResult.passed()) {
@@ -167,34 +174,15 @@ public final class ScenarioCommand implements Command {
             }
             return replayResult.firstUnsolvedQuestion().isPresent()
                     ? ExitCode.LIMIT
-                    : continuationResult.map(ContinuationTarget::exitCode).orElse(ExitCode.OK);
-        }
-
-        private Optional<Trace> continuation() {
-            return continuationResult.flatMap(it ->
-                    it instanceof ShortestPathFinder.PathResult.PathFound(var trace, var _)
-                            ? Optional.of(trace)
-                            : Optional.empty());
-        }
-
-        /// Returns the replayed trace followed by its continuation, if any.
-        Optional<Trace> completeTrace() {
-            return replayResult
-                    .trace()
-                    .map(replayedTrace ->
-                            continuation().stream()
-                                    .flatMap(continuation -> continuation.transitions().stream())
-                                    .reduce(
-                                            replayedTrace,
-                                            Trace::then,
-                                            (joinedTrace, _) -> joinedTrace));
+                    : continuation.map(Continuation::exitCode).orElse(ExitCode.OK);
         }
 
         Optional<ManualExecution> manualExecution() {
-            return completeTrace()
+            return replayResult
+                    .trace()
+                    .map(trace -> continuation.map(it -> it.extend(trace)).orElse(trace))
                     .map(trace ->
-                            ManualExecution.of(
-                                    loadedModel.instance(), trace, replayResult.scenario()));
+                            ManualExecution.of(loadedModel.instance(), trace, completeScenario()));
         }
 
         /// Returns the complete trace with its notes and faults, in the Informal Trace Format.
@@ -210,21 +198,17 @@ public final class ScenarioCommand implements Command {
                     });
         }
 
-        Optional<Scenario> completeScenario() {
-            return Optional.of(
-                    continuation()
-                            .map(continuation ->
-                                    replayResult
-                                            .scenario()
-                                            .extendedBy(loadedModel.instance(), continuation))
-                            .orElse(replayResult.scenario()));
+        Scenario completeScenario() {
+            return continuation
+                    .map(it -> it.extend(replayResult.scenario()))
+                    .orElse(replayResult.scenario());
         }
 
         /// Returns the complete scenario with the bounds that were actually used.
         Optional<Scenario> scenarioToSave(ParsedOptions options) {
             boolean keepsBounds =
                     options.allValues("--set").isEmpty() && !options.hasOption("--network");
-            return completeScenario()
+            return Optional.of(completeScenario())
                     .map(it -> keepsBounds ? it : it.withBoundsOf(loadedModel.instance()))
                     .map(it -> it.withModelName(loadedModel.modelName()));
         }
@@ -232,7 +216,7 @@ public final class ScenarioCommand implements Command {
 
     private static ScenarioRunResult replayAndContinue(
             ScenarioChoice scenarioChoice, ParsedOptions options, Console console) {
-        var continuationTarget = ContinuationTarget.of(options);
+        boolean asksQuestion = Continuation.isRequested(options);
         var loadedModel = scenarioChoice.loadModel(options);
         loadedModel.warnOfAmbiguities(console);
         var scenarioText = new ScenarioText(loadedModel.instance(), console.outStyle());
@@ -244,7 +228,7 @@ public final class ScenarioCommand implements Command {
                 console.print(scenarioText.lines(replayResult, scenarioChoice.modelName()));
                 console.out().flush();
             }
-            if (continuationTarget.isEmpty() || replayResult.earlyStop().isPresent()) {
+            if (!asksQuestion || replayResult.earlyStop().isPresent()) {
                 return new ScenarioRunResult(loadedModel, replayResult, Optional.empty());
             }
             if (replayResult.firstUnsolvedQuestion().isPresent()) {
@@ -252,23 +236,16 @@ public final class ScenarioCommand implements Command {
                         "the scenario has open questions; answer them before"
                                 + " searching for a continuation");
             }
-            var lastState = replayResult.trace().orElseThrow().last();
-            var searchPlan = options.searchOptions().toPlan();
-            var continuationResult =
-                    continuationTarget
-                            .get()
-                            .searchFrom(lastState, loadedModel, searchPlan, console);
+            var continuation = Continuation.search(replayResult, loadedModel, options, console);
             if (printsText) {
                 console.print("");
                 console.print(
-                        LineWrapper.wrap(
-                                scenarioText.searchResultSentence(
-                                        continuationResult, continuationTarget.get().description()),
-                                "  "));
-                console.print(scenarioText.stepLines(continuationResult));
+                        scenarioText.answerLines(
+                                continuation.question(),
+                                continuation.answer(),
+                                continuation.lines()));
             }
-            return new ScenarioRunResult(
-                    loadedModel, replayResult, Optional.of(continuationResult));
+            return new ScenarioRunResult(loadedModel, replayResult, Optional.of(continuation));
         } catch (MistakeException e) {
             throw CommandFailure.invalidModel(e, loadedModel.compiledModel().sources());
         }

@@ -1,29 +1,27 @@
 package dev.ironwright.workbench.explore.steps;
 
-import com.google.common.base.Suppliers;
-
 import dev.ironwright.explorer.Disabled;
-import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.operations.explore.PossibleSteps;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.reports.CallFormatter;
+import dev.ironwright.reports.Inboxes;
 import dev.ironwright.workbench.services.InteractiveExplorer.ClaimResults;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The steps that the user can take at a position, and those that are withheld.
@@ -48,78 +46,23 @@ public final class AvailableSteps {
     public AvailableSteps(ExploredModel exploredModel, ExplorationPosition position) {
         this.exploredModel = exploredModel;
         this.position = position;
-        var successorSteps = exploredModel.enabledSteps(position.state(), position.outOfBounds());
-        var unblockedOutcomes = Suppliers.memoize(this::outcomesWithoutBlockedPackets);
-        for (var enabledStep : successorSteps) {
-            blockReason(enabledStep, unblockedOutcomes)
-                    .ifPresentOrElse(
-                            reason -> blockReasonByStep.put(enabledStep, reason),
-                            () -> enabledSteps.add(enabledStep));
+        var offers =
+                exploredModel
+                        .possibleSteps()
+                        .offersAt(
+                                new PossibleSteps.Position(
+                                        position.state(),
+                                        position.outOfBounds(),
+                                        position.interventions()));
+        for (var offer : offers) {
+            var step = EnabledStep.of(offer);
+            var blockReason =
+                    position.confinedToBounds() && offer.outOfBounds()
+                            ? Optional.of("it leaves the checked bounds")
+                            : offer.blockReason();
+            blockReason.ifPresentOrElse(
+                    reason -> blockReasonByStep.put(step, reason), () -> enabledSteps.add(step));
         }
-    }
-
-    private Optional<String> blockReason(
-            EnabledStep enabledStep, Supplier<Set<Object>> unblockedOutcomes) {
-        var step = enabledStep.transition().step();
-        if (position.confinedToBounds() && enabledStep.outOfBounds()) {
-            return Optional.of("it leaves the checked bounds");
-        }
-        if (step instanceof Step.Environmental) {
-            return Optional.empty();
-        }
-        var stoppedHost =
-                position.interventions().stoppedHosts().stream()
-                        .filter(host -> involvesHost(enabledStep, host))
-                        .findFirst();
-        if (stoppedHost.isPresent()) {
-            return Optional.of(stoppedHost.get() + " is stopped");
-        }
-        var packetBlockReason =
-                position.state().network().stream()
-                        .flatMap(packet ->
-                                position
-                                        .interventions()
-                                        .blockReason(packet)
-                                        .filter(_ -> enabledStep.readsPacket(packet, instance()))
-                                        .stream())
-                        .findFirst();
-        // An action over an inbox may not need the packets that are blocked.
-        return packetBlockReason.filter(_ ->
-                enabledStep.receivedPacket().isPresent()
-                        || !unblockedOutcomes.get().contains(outcomeKey(enabledStep)));
-    }
-
-    private boolean involvesHost(EnabledStep enabledStep, HostId host) {
-        int hostIndex = instance().indexOf(host);
-        return enabledStep.actingHost().filter(host::equals).isPresent()
-                || !position.state()
-                        .hosts()
-                        .get(hostIndex)
-                        .equals(enabledStep.transition().after().hosts().get(hostIndex));
-    }
-
-    /// Returns the outcomes of the steps that are enabled in a copy of the current state
-    /// without the packets whose delivery the user has blocked.
-    private Set<Object> outcomesWithoutBlockedPackets() {
-        var state = position.state();
-        var unblockedPackets =
-                state.network().stream()
-                        .filter(it -> position.interventions().blockReason(it).isEmpty())
-                        .toList();
-        var filteredState =
-                new GlobalState(
-                        state.hosts(),
-                        unblockedPackets,
-                        state.shared(),
-                        state.ghost(),
-                        state.environment());
-        return exploredModel.enabledSteps(filteredState, position.outOfBounds()).stream()
-                .map(AvailableSteps::outcomeKey)
-                .collect(Collectors.toSet());
-    }
-
-    private static Object outcomeKey(EnabledStep enabledStep) {
-        return List.of(enabledStep.transition().step(), enabledStep.transition().after().hosts());
     }
 
     public ExplorationPosition position() {
@@ -140,6 +83,11 @@ public final class AvailableSteps {
         return enabledSteps.stream().filter(it -> it.changesState(position.state()));
     }
 
+    /// Returns true if no automatic step, such as a delivery, changes the state.
+    public boolean isQuiet() {
+        return stateChangingSteps().noneMatch(it -> it.trigger() == Trigger.AUTOMATIC);
+    }
+
     /// Returns the actions that the user withholds, followed by those that the model disables.
     public List<Disabled> disabledActions() {
         var disabledActions = new ArrayList<Disabled>();
@@ -155,15 +103,17 @@ public final class AvailableSteps {
     }
 
     /// Returns the packets in flight, oldest first. A duplicating network retains every packet, so
-    /// those that were received are omitted, as are older ones whose delivery would have no effect.
+    /// older ones are omitted unless a step that has not been taken yet acts on them.
     public List<PendingPacket> packetsInFlight() {
         var stateChangingSteps = stateChangingSteps().toList();
         var blockedSteps =
                 blockReasonByStep.keySet().stream()
                         .filter(it -> it.changesState(position.state()))
                         .toList();
+        var packets = packetsNeededAgain(stateChangingSteps, blockedSteps);
+        packets.addAll(position.unreceivedPackets());
         var pendingPackets = new ArrayList<PendingPacket>();
-        for (var packet : position.unreceivedPackets()) {
+        for (var packet : packets) {
             var blockReason = position.interventions().blockReason(packet);
             var deliverySteps =
                     stateChangingSteps.stream()
@@ -197,6 +147,34 @@ public final class AvailableSteps {
             }
         }
         return pendingPackets;
+    }
+
+    /// Returns the packets that an earlier step has read, but on which another step now acts. For
+    /// example, an inbox may hold a packet for a later view than the one whose quorum was counted.
+    private Set<Packet<?>> packetsNeededAgain(
+            List<EnabledStep> offered, List<EnabledStep> blocked) {
+        var packets = new LinkedHashSet<Packet<?>>();
+        var faults = position.interventions();
+        Stream.concat(offered.stream(), blocked.stream())
+                .filter(it -> !position.deliveries().contains(it.transition().step()))
+                .forEach(it -> it.receivedPacket().ifPresent(packets::add));
+        Predicate<Packet<?>> hasArrived = it -> faults.blockReason(it).isEmpty();
+        for (var step : offered) {
+            if (step.trigger() == Trigger.AUTOMATIC
+                    && step.receivedPacket().isEmpty()
+                    && position.unreceivedPackets().stream()
+                            .filter(hasArrived)
+                            .noneMatch(it -> step.readsPacket(it, instance()))) {
+                packets.addAll(
+                        Inboxes.packetsUsed(
+                                instance(),
+                                position.state(),
+                                step.transition().step(),
+                                hasArrived));
+            }
+        }
+        position.unreceivedPackets().forEach(packets::remove);
+        return packets;
     }
 
     /// Returns the packets in flight or behind a fault, followed by the refused ones, newest

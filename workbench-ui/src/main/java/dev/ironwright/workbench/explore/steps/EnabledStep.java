@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMultiset;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.operations.explore.PossibleSteps;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Trigger;
@@ -18,6 +19,10 @@ import java.util.Optional;
 ///
 /// @param outOfBounds whether the execution is outside the checked bounds after this step
 public record EnabledStep(Trace.Transition transition, boolean outOfBounds) {
+
+    public static EnabledStep of(PossibleSteps.Offer offer) {
+        return new EnabledStep(offer.transition(), offer.outOfBounds());
+    }
 
     /// Returns the host that acts, crashes, restarts or whose clock ticks.
     public Optional<HostId> actingHost() {

@@ -1,8 +1,10 @@
 package dev.ironwright.workbench.explore.steps;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
 
 import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.Step;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.reports.intervention.ManualExecution;
@@ -21,6 +23,7 @@ import java.util.stream.Collectors;
 ///     oldest first
 /// @param lastSentPackets the packets that the last step sent
 /// @param settledPackets the packets that were refused or unused before a fault cut their route
+/// @param deliveries the steps so far that have received a packet individually
 public record ExplorationPosition(
         GlobalState state,
         boolean outOfBounds,
@@ -28,7 +31,8 @@ public record ExplorationPosition(
         UserInterventions interventions,
         List<Packet<?>> unreceivedPackets,
         List<Packet<?>> lastSentPackets,
-        Set<Packet<?>> settledPackets) {
+        Set<Packet<?>> settledPackets,
+        List<Step> deliveries) {
 
     /// Returns the position at the end of an execution.
     public static ExplorationPosition atEndOf(
@@ -43,7 +47,8 @@ public record ExplorationPosition(
                                 UserInterventions.NONE,
                                 initialPackets,
                                 initialPackets,
-                                Set.of())
+                                Set.of(),
+                                List.of())
                         .withFaultsOf(execution, 0);
         for (int i = 1; i < trace.length(); i++) {
             var step = new EnabledStep(trace.transitions().get(i - 1), outOfBounds);
@@ -71,7 +76,8 @@ public record ExplorationPosition(
                 faults,
                 unreceivedPackets,
                 lastSentPackets,
-                settled);
+                settled,
+                deliveries);
     }
 
     ExplorationPosition afterStep(EnabledStep enabledStep, Instance instance) {
@@ -95,6 +101,12 @@ public record ExplorationPosition(
                 List.copyOf(remainingPackets),
                 enabledStep.sentPackets(),
                 Sets.difference(settledPackets, Set.copyOf(enabledStep.sentPackets()))
-                        .immutableCopy());
+                        .immutableCopy(),
+                enabledStep.receivedPacket().isEmpty()
+                        ? deliveries
+                        : ImmutableList.<Step>builder()
+                                .addAll(deliveries)
+                                .add(enabledStep.transition().step())
+                                .build());
     }
 }

@@ -7,9 +7,9 @@ import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Step;
-import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.tables.InboxActions;
 import dev.ironwright.invariants.scenario.BoundLifter;
+import dev.ironwright.operations.explore.PossibleSteps;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
@@ -19,6 +19,7 @@ import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.StepRunner;
 import dev.ironwright.reports.CallFormatter;
 import dev.ironwright.reports.intervention.PacketRefusal;
+import dev.ironwright.reports.intervention.UserInterventions;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.InteractiveExplorer;
 
@@ -30,9 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// A model within its checked bounds and beyond them. An execution uses the checked instance until
-/// it takes a step that only the instance with [BoundLifter] has, and that one from then on.
-/// Thread-safe.
+/// A model within its checked bounds and beyond them, as [PossibleSteps] defines them. Thread-safe.
 public final class ExploredModel {
     /// Searches beyond the checked bounds rarely end, so they stop after this many states.
     private static final long MAX_STATES_OUT_OF_BOUNDS = 1_000_000;
@@ -41,6 +40,7 @@ public final class ExploredModel {
     private final InteractiveExplorer boundedExploration;
     private final Supplier<Instance> enlargedInstance;
     private final Supplier<InteractiveExplorer> enlargedExploration;
+    private final PossibleSteps possibleSteps;
 
     /// Keyed by the identity of a visited state, which also determines its bounds.
     private final Map<GlobalState, Map<Packet<?>, PacketRefusal>> refusalsByState =
@@ -59,6 +59,11 @@ public final class ExploredModel {
                 Suppliers.memoize(() ->
                         explorationFactory.createExplorer(
                                 enlargedInstance.get(), withStateLimit(plan)));
+        possibleSteps =
+                new PossibleSteps(
+                        boundedInstance,
+                        enlargedInstance,
+                        (state, outOfBounds) -> exploration(outOfBounds).successors(state));
     }
 
     /// Returns the plan for a search that starts beyond the checked bounds.
@@ -81,22 +86,16 @@ public final class ExploredModel {
     /// Returns the enabled steps, starting with those within the checked bounds.
     ///
     /// @param outOfBounds whether the execution has already left the checked bounds
-    @SuppressWarnings("ReferenceEquality")
     public List<EnabledStep> enabledSteps(GlobalState state, boolean outOfBounds) {
-        var enabledSteps = new ArrayList<EnabledStep>();
-        exploration(outOfBounds)
-                .successors(state)
-                .forEach(it -> enabledSteps.add(new EnabledStep(it, outOfBounds)));
-        if (!outOfBounds && enlargedInstance.get() != boundedInstance) {
-            var boundedStepKeys =
-                    enabledSteps.stream()
-                            .map(it -> stepKey(it.transition()))
-                            .collect(Collectors.toSet());
-            successorsBeyondBounds(state).stream()
-                    .filter(it -> !boundedStepKeys.contains(stepKey(it)))
-                    .forEach(it -> enabledSteps.add(new EnabledStep(it, true)));
-        }
-        return enabledSteps;
+        return possibleSteps
+                .offersAt(new PossibleSteps.Position(state, outOfBounds, UserInterventions.NONE))
+                .stream()
+                .map(EnabledStep::of)
+                .toList();
+    }
+
+    public PossibleSteps possibleSteps() {
+        return possibleSteps;
     }
 
     /// Returns the packets of a state that their destinations refuse, with the model's reasons.
@@ -116,40 +115,6 @@ public final class ExploredModel {
                         return Map.of(); // The list of actions reports the error.
                     }
                 });
-    }
-
-    /// Returns the transitions from a state when the model's bounds are raised, which lets the
-    /// user step beyond them. Returns an empty list if the model throws an error with the
-    /// raised bounds, so that the user can still explore within the normal ones.
-    private List<Trace.Transition> successorsBeyondBounds(GlobalState state) {
-        try {
-            return enlargedExploration.get().successors(state);
-        } catch (MistakeException _) {
-            return List.of();
-        }
-    }
-
-    /// Returns a key for matching a step under the model's normal bounds with the same step
-    /// under raised bounds. The key includes the successor state only if the two sets of
-    /// bounds are equal, because that state may depend on them.
-    private List<Object> stepKey(Trace.Transition transition) {
-        var callFormatter = CallFormatter.of(boundedInstance);
-        var stateAfter = transition.after();
-        var successorKey =
-                enlargedInstance.get().bounds().equals(boundedInstance.bounds())
-                        ? List.of(stateAfter.hosts(), stateAfter.shared())
-                        : List.of();
-        return switch (transition.step()) {
-            case Step.Taken it ->
-                    List.of(
-                            it.host(),
-                            callFormatter.formatCall(it.action()),
-                            it.received(),
-                            it.sent(),
-                            successorKey);
-            case Step.Shared it -> List.of(callFormatter.formatCall(it.action()), successorKey);
-            case Step.Environmental it -> List.of(it);
-        };
     }
 
     /// Returns the disabled actions, except those that the offers enable by leaving the bounds.

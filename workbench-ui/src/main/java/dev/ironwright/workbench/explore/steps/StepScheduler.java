@@ -1,6 +1,7 @@
 package dev.ironwright.workbench.explore.steps;
 
 import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Step;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Trigger;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -62,10 +64,22 @@ public interface StepScheduler {
         return new RunResult(takenSteps, Optional.of(availableSteps));
     }
 
-    /// Takes the automatic steps: first the hosts' own, then deliveries in the order of sending. It
-    /// never returns to an earlier state, except to repeat a dropped packet by a periodic action.
+    /// Takes the automatic steps: first the hosts' own, then deliveries in the order of sending,
+    /// then duplicates that have an effect. It never returns to an earlier state, except to repeat
+    /// a dropped packet by a periodic action.
     static StepScheduler untilQuiescent() {
+        return untilQuiescent(new HashSet<>());
+    }
+
+    /// @param duplicates the duplicate deliveries so far. Each is taken once, because some have an
+    ///     effect every time.
+    private static StepScheduler untilQuiescent(Set<Step> duplicates) {
         var visitedStates = new HashSet<Object>();
+        Predicate<EnabledStep> isDue =
+                it ->
+                        it.trigger() == Trigger.AUTOMATIC
+                                && !visitedStates.contains(
+                                        EnabledStep.observableStateKey(it.transition().after()));
         return availableSteps -> {
             visitedStates.add(EnabledStep.observableStateKey(availableSteps.position().state()));
             return Stream.concat(
@@ -74,21 +88,30 @@ public interface StepScheduler {
                                     .filter(it -> it.receivedPacket().isEmpty()),
                             availableSteps.packetsInFlight().stream()
                                     .flatMap(it -> it.deliverySteps().stream()))
-                    .filter(it -> it.trigger() == Trigger.AUTOMATIC)
-                    .filter(it ->
-                            !visitedStates.contains(
-                                    EnabledStep.observableStateKey(it.transition().after())))
+                    .filter(isDue)
                     .findFirst()
-                    .or(() -> availableSteps.retransmissions().findFirst());
+                    .or(() -> availableSteps.retransmissions().findFirst())
+                    .or(() -> {
+                        var duplicate =
+                                availableSteps
+                                        .stateChangingSteps()
+                                        .filter(isDue)
+                                        .filter(it -> !duplicates.contains(it.transition().step()))
+                                        .findFirst();
+                        duplicate.ifPresent(it -> duplicates.add(it.transition().step()));
+                        return duplicate;
+                    });
         };
     }
 
-    /// Like [#untilQuiescent], but takes random steps if the model has no automatic action.
+    /// Like [#untilQuiescent], but follows cycles, and takes random steps if the model has no
+    /// automatic action.
     static StepScheduler forPlayback(RandomGenerator random) {
+        var duplicates = new HashSet<Step>();
         return availableSteps -> {
             if (availableSteps.instance().model().actions().stream()
                     .anyMatch(it -> Trigger.of(it.record()) == Trigger.AUTOMATIC)) {
-                return untilQuiescent().chooseNextStep(availableSteps);
+                return untilQuiescent(duplicates).chooseNextStep(availableSteps);
             }
             var candidateSteps = availableSteps.stateChangingSteps().toList();
             return candidateSteps.isEmpty()
@@ -120,7 +143,12 @@ public interface StepScheduler {
                                             && !it.deliverySteps().isEmpty())
                             .findFirst();
             nextStep.ifPresent(it -> packetsToDeliver.remove(it.packet()));
-            return nextStep.map(it -> it.deliverySteps().getFirst());
+            // A step over an inbox may not use this packet, so one that receives it goes first.
+            return nextStep.map(it ->
+                    it.deliverySteps().stream()
+                            .filter(step -> step.receivedPacket().isPresent())
+                            .findFirst()
+                            .orElse(it.deliverySteps().getFirst()));
         };
     }
 
