@@ -132,6 +132,35 @@ class PicturesTest {
         }
     }
 
+    @Test
+    void raftShowsVotesAgainstTheQuorumRefusalsAndIndexedEntries() {
+        var scenario =
+                Scenario.parse(
+                        "test",
+                        """
+                        Refusal
+
+                        model: raft
+
+                        server0: StartElection
+                        server1: GrantVote <- server0 RequestVote
+                        server0: BecomeLeader
+                        server0: ClientRequest
+                        server1: StartElection
+                        server0: GrantVote <- server1 RequestVote
+                        """);
+        var instance = scenario.instantiate(Loader.load("raft").model(), Map.of());
+        var states = new ScenarioReplayer(instance).replay(scenario).trace().orElseThrow().states();
+        var cards =
+                StatePictures.drawStates(instance, states).stream()
+                        .map(it -> StatePictures.textOf(it.items().getFirst().shape()))
+                        .toList();
+        assertEquals("CANDIDATE term 1 votes cast: 1 of 2 needed log empty", cards.get(1));
+        assertEquals("CANDIDATE term 1 votes cast: 2 of 2 needed log empty", cards.get(2));
+        assertEquals(
+                "FOLLOWER term 2 refuses server1: its log is behind log 1: RED t1", cards.get(6));
+    }
+
     private static String svg(PictureDiagram diagram) {
         var drawing = new PictureDrawing(diagram, PictureColours.LIGHT);
         return new String(

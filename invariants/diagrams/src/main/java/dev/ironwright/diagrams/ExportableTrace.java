@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 /// @param visibleSequence the steps and hosts that the diagram shows
 /// @param pictures the model's custom picture of each state; empty if it defines none
 /// @param summary computes the model's results, which only the HTML page shows
+/// @param scenario computes the scenario and its branches, which only the HTML page has
 public record ExportableTrace(
         String title,
         List<String> descriptionLines,
@@ -27,7 +28,8 @@ public record ExportableTrace(
         VisibleSequence visibleSequence,
         List<PictureDiagram> pictures,
         List<TraceNote> notes,
-        Optional<Supplier<ModelSummary>> summary) {
+        Optional<Supplier<ModelSummary>> summary,
+        Optional<Supplier<PageScenario>> scenario) {
 
     public ExportableTrace {
         descriptionLines = List.copyOf(descriptionLines);
@@ -54,6 +56,7 @@ public record ExportableTrace(
                                 StatePictures.drawStates(instance, trace.states()))
                         : List.of(),
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -68,7 +71,8 @@ public record ExportableTrace(
                 displayedSequence,
                 pictures,
                 notes,
-                summary);
+                summary,
+                scenario);
     }
 
     /// Returns this trace with another diagram of all its steps, such as one that shows faults.
@@ -82,7 +86,8 @@ public record ExportableTrace(
                 VisibleSequence.of(sequence),
                 pictures,
                 notes,
-                summary);
+                summary,
+                scenario);
     }
 
     public ExportableTrace withNotes(List<TraceNote> traceNotes) {
@@ -95,7 +100,8 @@ public record ExportableTrace(
                 visibleSequence,
                 pictures,
                 traceNotes,
-                summary);
+                summary,
+                scenario);
     }
 
     public ExportableTrace withSummary(Supplier<ModelSummary> modelSummary) {
@@ -108,7 +114,22 @@ public record ExportableTrace(
                 visibleSequence,
                 pictures,
                 notes,
-                Optional.of(modelSummary));
+                Optional.of(modelSummary),
+                scenario);
+    }
+
+    public ExportableTrace withScenario(Supplier<PageScenario> pageScenario) {
+        return new ExportableTrace(
+                title,
+                descriptionLines,
+                subject,
+                traceTree,
+                fullSequence,
+                visibleSequence,
+                pictures,
+                notes,
+                summary,
+                Optional.of(pageScenario));
     }
 
     SequenceLayout layout() {

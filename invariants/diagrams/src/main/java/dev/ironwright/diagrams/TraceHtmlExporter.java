@@ -2,15 +2,19 @@ package dev.ironwright.diagrams;
 
 import com.google.common.base.Splitter;
 
+import dev.ironwright.diagrams.page.EmbeddedScenario;
 import dev.ironwright.diagrams.page.Html;
 import dev.ironwright.diagrams.page.ModelPage;
 import dev.ironwright.diagrams.page.StepCodeHtml;
 import dev.ironwright.diagrams.picture.OverviewTable;
+import dev.ironwright.diagrams.picture.Strip;
 import dev.ironwright.reports.LocalPaths;
 import dev.ironwright.reports.PacketEnvelope;
 import dev.ironwright.reports.StateSnapshot;
+import dev.ironwright.reports.TextFormat;
 import dev.ironwright.reports.ValueText;
 import dev.ironwright.reports.ValueTree;
+import dev.ironwright.reports.document.ModelSummary;
 import dev.ironwright.reports.itf.TraceNote;
 
 import org.jspecify.annotations.Nullable;
@@ -24,12 +28,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Exports a trace as a self-contained HTML page with its steps, notes, diagrams and states.
+/// Exports a trace as a self-contained HTML page with its strip, steps, notes, diagrams and states.
+/// The same parts of each branch are in a template.
 final class TraceHtmlExporter {
 
     /// The room for the diagram between the steps and the code, on a laptop's screen.
     private static final double DIAGRAM_WIDTH = 540;
 
+    private static final double STRIP_WIDTH = 1200;
     private static final int MAX_INLINE_FIELDS = 3;
 
     private final ExportableTrace exportableTrace;
@@ -46,29 +52,78 @@ final class TraceHtmlExporter {
 
     private String render() {
         var summary = exportableTrace.summary().map(Supplier::get);
-        var overview = OverviewTable.of(exportableTrace.subject(), Optional.empty());
+        var scenario = exportableTrace.scenario().map(Supplier::get);
+        var branches =
+                scenario.map(it -> it.branchesBeside(exportableTrace.subject()))
+                        .orElse(new PageScenario.Branches(List.of(), 0));
         var htmlByPlaceholder =
                 Map.of(
-                        "code",
-                        summary.map(StepCodeHtml::render).orElse(""),
-                        "overview",
-                        new OverviewHtml(overview).render(),
-                        "about",
-                        descriptionHtml(),
-                        "steps",
-                        stepsHtml(),
-                        "diagram",
-                        SvgPen.renderSvg(SequenceDrawing.ofWholeDiagram(layout)),
-                        "states",
-                        statesHtml(),
-                        "pictures",
-                        picturesHtml(),
-                        "header",
-                        SvgPen.renderSvg(SequenceDrawing.ofHeaderOnly(layout)),
-                        "notes",
-                        notesHtml());
+                        "about", descriptionHtml(),
+                        "choice", choiceHtml(branches),
+                        "viewer", viewerHtml(summary),
+                        "branches", Html.join(branches.shown(), TraceHtmlExporter::branchHtml));
         return ModelPage.render(
-                exportableTrace.title(), Html.fill("trace.html", htmlByPlaceholder), summary);
+                exportableTrace.title(),
+                Html.fill("trace.html", htmlByPlaceholder),
+                scenario.map(it -> EmbeddedScenario.render(it.scenario(), it.file())),
+                summary);
+    }
+
+    private String choiceHtml(PageScenario.Branches branches) {
+        if (branches.shown().isEmpty() && branches.omittedCount() == 0) {
+            return "";
+        }
+        var stateCount =
+                TextFormat.formatCount(exportableTrace.subject().trace().length(), "state");
+        return "<label>Branch <select id=\"branch\">\n"
+                + Html.element("option", "Main path (" + stateCount + ")")
+                + Html.join(branches.shown(), it -> Html.element("option", it.title()))
+                + (branches.omittedCount() == 0
+                        ? ""
+                        : "<option disabled>%s more: open this page in Ironwright</option>\n"
+                                .formatted(branches.omittedCount()))
+                + "</select></label>\n";
+    }
+
+    /// Returns the verdicts and the viewer of a branch, which replace the main ones on request.
+    private static String branchHtml(ExportableTrace branch) {
+        var summary = branch.summary().map(Supplier::get);
+        return "<template><div id=\"verdicts\">%s</div>%s</template>\n"
+                .formatted(
+                        ModelPage.verdictsHtml(summary),
+                        new TraceHtmlExporter(branch).viewerHtml(summary));
+    }
+
+    private String viewerHtml(Optional<ModelSummary> summary) {
+        var overview = OverviewTable.of(exportableTrace.subject(), Optional.empty());
+        return Html.fill(
+                "viewer.html",
+                Map.of(
+                        "strip", stripHtml(),
+                        "code", summary.map(StepCodeHtml::render).orElse(""),
+                        "overview", new OverviewHtml(overview).render(),
+                        "steps", stepsHtml(),
+                        "diagram", SvgPen.renderSvg(SequenceDrawing.ofWholeDiagram(layout)),
+                        "states", statesHtml(),
+                        "pictures", picturesHtml(),
+                        "header", SvgPen.renderSvg(SequenceDrawing.ofHeaderOnly(layout)),
+                        "notes", notesHtml()));
+    }
+
+    /// Returns the strip. Its attributes are the edges of its states, as fractions of its width.
+    private String stripHtml() {
+        var strip = Strip.of(exportableTrace.subject());
+        var drawing = new StripDrawing(strip, STRIP_WIDTH, PictureColours.LIGHT);
+        return """
+        <div id="strip"%s><div role="slider" tabindex="0" aria-label="State" aria-valuemin="1" \
+        aria-valuemax="%s" data-left="%s" data-right="%s">%s<div id="cursor"></div></div></div>
+        """
+                .formatted(
+                        strip.isBlank() ? " hidden" : "",
+                        strip.stateCount(),
+                        drawing.leftOf(0) / STRIP_WIDTH,
+                        drawing.leftOf(strip.stateCount()) / STRIP_WIDTH,
+                        SvgPen.renderSvg(drawing));
     }
 
     private String descriptionHtml() {

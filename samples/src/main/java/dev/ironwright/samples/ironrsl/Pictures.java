@@ -18,6 +18,12 @@ public interface Pictures {
             var view = state.election().currentView();
             var lines =
                     new ArrayList<>(List.of(row(drawRole(view), text("view " + view)), drawLog()));
+            var proposer = state.proposer();
+            if (proposer.currentState() == Proposer.Phase.PHASE_1
+                    && proposer.maxBallotISent1a().equals(view)) {
+                int promises = proposer.received1bPackets().size();
+                lines.add(text("promises: " + promises + " of " + bounds.quorum() + " needed"));
+            }
             var suspectors = state.election().currentViewSuspectors();
             if (!suspectors.isEmpty()) {
                 lines.add(text("leader suspected by " + suspectors).colour(Colour.RED));
@@ -50,7 +56,7 @@ public interface Pictures {
             long first = Math.max(0, executedCount - 8);
             if (first > 0) slots.add(text("…"));
             for (long slot = first; slot < executedCount; slot++) {
-                slots.add(box(slot + " ✓").colour(Colour.GREEN).strong());
+                slots.add(box(slot + ": ✓").colour(Colour.GREEN).strong());
             }
             replica.state()
                     .acceptor()

@@ -4,24 +4,30 @@ import dev.ironwright.protocols.*;
 import dev.ironwright.samples.multipaxos.PaxosMessage.*;
 
 import java.util.ArrayList;
+import java.util.List;
 
 /// Visualizes Multi-Paxos states.
 interface Pictures {
     /// Draws a leader's ballot and phase.
-    record LeaderPicture(At<Leader> leader) implements Picture {
+    record LeaderPicture(At<Leader> leader, MultiPaxos.Bounds bounds) implements Picture {
         @Override
         public Shape shape() {
             var state = leader.state();
             if (state.ballot() == 0) {
                 return box("IDLE").colour(Colour.GRAY);
             }
+            int quorum = bounds.acceptors() / 2 + 1;
             var phase = box(state.leads() ? "LEADING" : "PHASE 1").colour(Colour.BLUE);
             return column(
                     row(phase.strong(state.leads()), text("ballot " + state.ballot())),
                     text(
                             state.leads()
                                     ? "next slot " + state.next()
-                                    : "promises: " + state.promised().size()));
+                                    : "promises: "
+                                            + state.promised().size()
+                                            + " of "
+                                            + quorum
+                                            + " needed"));
         }
     }
 
@@ -47,12 +53,12 @@ interface Pictures {
     record LearnerPicture(At<Learner> learner) implements Picture {
         @Override
         public Shape shape() {
-            var log = new ArrayList<Shape>();
+            var log = new ArrayList<Shape>(List.of(text("log")));
             learner.state()
                     .learned()
                     .forEach((slot, command) ->
                             log.add(box(slot + ": " + command + " ✓").colour(command).strong()));
-            return log.isEmpty() ? text("log empty") : row(log);
+            return log.size() == 1 ? text("log empty") : row(log);
         }
     }
 

@@ -16,7 +16,7 @@ import dev.ironwright.samples.paxos.Paxos.Votes;
 interface PaxosPictures {
 
     /// Draws a proposer's own value, the highest vote reported to it, and its promises.
-    record ProposerPicture(At<Proposer> proposer) implements Picture {
+    record ProposerPicture(At<Proposer> proposer, Paxos.Bounds bounds) implements Picture {
         @Override
         public Shape shape() {
             var state = proposer.state();
@@ -26,7 +26,11 @@ interface PaxosPictures {
                     state.newest()
                             .map(this::drawReportedVote)
                             .orElse(state.promised().isEmpty() ? nothing() : box("heard no vote")),
-                    state.proposed() ? nothing() : text("promises: " + state.promised().size()));
+                    state.proposed() ? nothing() : drawPromises(state.promised().size()));
+        }
+
+        private Shape drawPromises(int count) {
+            return text("promises: " + count + " of " + (bounds.acceptors() / 2 + 1) + " needed");
         }
 
         private Shape drawReportedVote(Vote vote) {

@@ -12,34 +12,56 @@ import java.util.List;
 /// Visualizes a Raft state as one row of log entries per server.
 interface RaftPictures {
 
-    /// Draws a server's log. Each entry shows its term and command, and a check mark once it is committed.
-    record ServerPicture(At<Server> server) implements Picture {
+    /// Draws a server's role, vote and log. Each entry shows its index, command and term (t), and a
+    /// check mark once it is committed.
+    record ServerPicture(At<Server> server, Packets<RaftMessage> sent, Raft.Bounds bounds)
+            implements Picture {
         @Override
         public Shape shape() {
             var state = server.state();
-            var log = new ArrayList<Shape>();
+            var log = new ArrayList<Shape>(List.of(text("log")));
             for (var entry : state.log().entries()) {
-                boolean isCommitted = log.size() < state.commitIndex();
+                int index = log.size();
+                boolean isCommitted = index <= state.commitIndex();
+                var label = index + ": " + entry.command() + " t" + entry.term();
                 log.add(
-                        box(entry.term()
-                                        + " "
-                                        + commandLetter(entry.command())
-                                        + (isCommitted ? " ✓" : ""))
+                        box(isCommitted ? label + " ✓" : label)
                                 .colour(entry.term())
                                 .strong(isCommitted));
             }
             var roleBox = box(state.part()).colour(state.term()).strong(state.leads());
             return column(
                             row(roleBox, text("term " + state.term())),
-                            text(state.votedFor().map(it -> "voted for " + it).orElse("no vote")),
-                            log.isEmpty() ? text("log empty") : row(log))
+                            drawVote(state),
+                            log.size() == 1 ? text("log empty") : row(log))
                     .at(0, server.id().index());
         }
 
-        /// Names a command by a letter, because an entry's colour shows its term.
-        private static String commandLetter(Log.Command command) {
-            return Character.toString(
-                    "xyzuv".charAt(List.of(Log.Command.values()).indexOf(command)));
+        private Shape drawVote(Server state) {
+            var inbox = sent.stream().filter(it -> it.destination().equals(server.id()));
+            if (state.part() == Server.Part.CANDIDATE) {
+                var vote = new VoteGranted(state.term());
+                long votes = 1 + inbox.filter(it -> it.message().equals(vote)).count();
+                return text(
+                        "votes cast: " + votes + " of " + (bounds.servers() / 2 + 1) + " needed");
+            }
+            if (state.votedFor().isPresent()) return text("voted for " + state.votedFor().get());
+            return inbox.filter(
+                            it -> it.message() instanceof RequestVote request && refuses(request))
+                    .findFirst()
+                    .map(it ->
+                            text("refuses " + it.source() + ": its log is behind")
+                                    .colour(Colour.RED))
+                    .orElse(text("no vote"));
+        }
+
+        /// The step `GrantVote` then only adopts the candidate's term.
+        private boolean refuses(RequestVote request) {
+            var log = server.state().log();
+            return request.term() == server.state().term()
+                    && (request.lastTerm() < log.lastTerm()
+                            || request.lastTerm() == log.lastTerm()
+                                    && request.lastIndex() < log.size());
         }
     }
 

@@ -19,16 +19,25 @@ interface Pictures {
         public Shape shape() {
             var state = server.state();
             var role = box(state.role()).colour(state.term()).strong(state.role() == Role.LEADER);
-            var rows = new ArrayList<Shape>(List.of(row(role, text("term " + state.term()))));
+            var log = new ArrayList<Shape>(List.of(text("log")));
             for (int i = 0; i < state.log().size(); i++) {
                 var entry = state.log().get(i);
                 boolean isCommitted = i < state.commit();
-                rows.add(
+                log.add(
                         box(label(entry) + (isCommitted ? " ✓" : ""))
                                 .colour(entry.term())
                                 .strong(isCommitted));
             }
-            return column(rows);
+            return column(
+                    row(role, text("term " + state.term())),
+                    state.role() == Role.CANDIDATE ? drawVotes(state) : nothing(),
+                    row(log));
+        }
+
+        /// Only the votes of the candidate's own configuration count.
+        private Shape drawVotes(Server state) {
+            long votes = state.votes().stream().filter(state.members()::contains).count();
+            return text("votes: " + votes + " of " + (state.members().size() / 2 + 1) + " needed");
         }
 
         private static String label(Entry entry) {

@@ -7,7 +7,7 @@ import dev.ironwright.samples.raftprevote.RaftPreVote.*;
 interface Pictures {
 
     /// Draws a server's role, its term and the term of its log.
-    record ServerPicture(At<Server> server) implements Picture {
+    record ServerPicture(At<Server> server, Bounds bounds) implements Picture {
         @Override
         public Shape shape() {
             var state = server.state();
@@ -18,10 +18,15 @@ interface Pictures {
                         case CANDIDATE -> box("CANDIDATE").colour(Colour.ORANGE).strong();
                         case LEADER -> box("LEADER").colour(Colour.BLUE).strong();
                     };
+            boolean countsVotes =
+                    state.role() == Role.PRE_CANDIDATE || state.role() == Role.CANDIDATE;
+            var votes = (state.replies().size() + 1) + " of " + (bounds.servers() / 2 + 1);
             return column(
                     role,
                     text("t" + state.term() + " log t" + state.logTerm()),
-                    text(state.hasLeader() ? "has leader" : "no leader"));
+                    countsVotes
+                            ? text("votes: " + votes + " needed")
+                            : text(state.hasLeader() ? "has leader" : "no leader"));
         }
     }
 

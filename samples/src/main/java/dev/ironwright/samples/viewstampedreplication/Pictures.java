@@ -9,7 +9,8 @@ import java.util.List;
 /// Visualizes Viewstamped Replication states.
 interface Pictures {
     /// Draws a replica's role, view and log. Committed operations have a check mark.
-    record ReplicaPicture(At<Replica> replica, Bounds bounds) implements Picture {
+    record ReplicaPicture(At<Replica> replica, Packets<DoViewChange> logs, Bounds bounds)
+            implements Picture {
         @Override
         public Shape shape() {
             var state = replica.state();
@@ -28,7 +29,18 @@ interface Pictures {
                     text(state.commit() + " committed"),
                     state.isNormal()
                             ? nothing()
-                            : text("last normal in view " + state.lastNormal()));
+                            : text("last normal in view " + state.lastNormal()),
+                    drawQuorum(state));
+        }
+
+        /// Shows how many of the logs that a new primary needs have been sent to it.
+        private Shape drawQuorum(Replica state) {
+            if (state.status() != Status.VIEW_CHANGE
+                    || !bounds.primary(state.view()).equals(replica.id())) {
+                return nothing();
+            }
+            int count = logs.sources(it -> it.view() == state.view()).size();
+            return text("logs sent: " + count + " of " + (bounds.f() + 1) + " needed");
         }
 
         private Shape roleShape() {

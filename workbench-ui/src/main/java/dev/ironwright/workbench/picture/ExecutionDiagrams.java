@@ -7,20 +7,26 @@ import dev.ironwright.workbench.services.Threads;
 import java.util.List;
 import java.util.Optional;
 
-/// Keeps the overview, state machine, custom picture and client history in sync with a trace's
-/// selected state.
+/// Keeps the strip, overview, state machine, custom picture and client history in sync with a
+/// trace's selected state.
 public final class ExecutionDiagrams {
 
     private final OverviewViewModel overviewViewModel;
     private final StateMachineViewModel machineViewModel;
     private final PictureViewModel pictureViewModel;
     private final PictureViewModel historyViewModel;
+    private final StripViewModel strip;
 
     public ExecutionDiagrams(Threads threads) {
         overviewViewModel = new OverviewViewModel(threads);
         machineViewModel = new StateMachineViewModel(threads);
         pictureViewModel = new PictureViewModel(StateDrawingKind.PICTURE, threads);
         historyViewModel = new PictureViewModel(StateDrawingKind.HISTORY, threads);
+        strip = new StripViewModel(threads);
+    }
+
+    public StripViewModel strip() {
+        return strip;
     }
 
     public StateMachineViewModel machineViewModel() {
@@ -45,6 +51,7 @@ public final class ExecutionDiagrams {
     public void showTrace(TraceOverview.Subject subject, int stateIndex) {
         var instance = subject.instance();
         var trace = subject.trace();
+        strip.showTrace(subject, stateIndex);
         overviewViewModel.showTrace(Optional.of(subject));
         overviewViewModel.selectState(stateIndex);
         machineViewModel.setTrace(Optional.of(trace));
@@ -54,6 +61,7 @@ public final class ExecutionDiagrams {
     }
 
     public void clear() {
+        strip.clear();
         overviewViewModel.showTrace(Optional.empty());
         machineViewModel.setTrace(Optional.empty());
         pictureViewModel.showStates(Optional.empty(), List.of(), 0);
@@ -62,6 +70,7 @@ public final class ExecutionDiagrams {
 
     /// Draws this state of the execution.
     public void selectState(int stateIndex) {
+        strip.selectState(stateIndex);
         overviewViewModel.selectState(stateIndex);
         machineViewModel.selectStep(stateIndex);
         pictureViewModel.selectState(stateIndex);

@@ -90,11 +90,11 @@ class PartitionWindowTest {
             // This model's clients are the servers' ClientRequest actions.
             click(window, "#host-server0 .action-ClientRequest", RUN);
             click(window, "#host-server1 .host-timeout", RUN, newRequest, RUN);
-            assertShows(window, "server0", "group B", "LEADER", "1 x");
-            assertShows(window, "server1", "group A", "LEADER", "2 y ✓");
+            assertShows(window, "server0", "group B", "LEADER", "1: RED t1");
+            assertShows(window, "server1", "group A", "LEADER", "1: GREEN t2 ✓");
             window.screenshot("partition-raft-dark");
             click(window, NETWORK, "#heal-discard", RUN);
-            assertShows(window, "server0", "FOLLOWER", "2 y ✓");
+            assertShows(window, "server0", "FOLLOWER", "1: GREEN t2 ✓");
             assertInOrder(
                     exportDiagram(window, "raft"),
                     "Partition: {server1, server2} and server0 cannot reach each other",

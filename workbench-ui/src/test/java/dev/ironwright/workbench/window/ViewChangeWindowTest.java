@@ -27,7 +27,7 @@ class ViewChangeWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             followGuide(window, "iron-rsl");
             assertShows(window, "replica0", "stopped", "view 1.0");
-            assertShows(window, "replica1", "LEADER", "view 1.1", "1 ✓");
+            assertShows(window, "replica1", "LEADER", "view 1.1", "1: ✓");
             assertShows(window, "client0", "#1 answered", "#2 answered");
             assertTrue(Fx.call(() -> window.shows("#outside-bounds")));
         }
@@ -48,9 +48,9 @@ class ViewChangeWindowTest {
     void raftChangesLeaderWithinTenClicks() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             followGuide(window, "raft");
-            assertShows(window, "server0", "stopped", "term 1", "1 x ✓");
-            assertShows(window, "server1", "LEADER", "term 2", "1 x ✓", "2 y ✓");
-            assertShows(window, "server2", "FOLLOWER", "2 y ✓");
+            assertShows(window, "server0", "stopped", "term 1", "1: RED t1 ✓");
+            assertShows(window, "server1", "LEADER", "term 2", "1: RED t1 ✓", "2: GREEN t2 ✓");
+            assertShows(window, "server2", "FOLLOWER", "2: GREEN t2 ✓");
 
             window.press(KeyCode.CONTROL, KeyCode.Z);
             new GuideReader(window).awaitInstruction(5);

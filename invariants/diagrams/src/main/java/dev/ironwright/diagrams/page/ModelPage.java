@@ -43,10 +43,20 @@ public final class ModelPage {
     }
 
     /// Renders a page around the HTML of a trace.
-    public static String render(String title, String traceHtml, Optional<ModelSummary> summary) {
+    public static String render(
+            String title,
+            String traceHtml,
+            Optional<String> scenarioHtml,
+            Optional<ModelSummary> summary) {
         var page = new ModelPage();
         page.sections.add(new Section("trace", "Trace", traceHtml));
+        scenarioHtml.ifPresent(it -> page.sections.add(new Section("scenario", "Scenario", it)));
         return page.assemble(title, summary);
+    }
+
+    /// Renders the verdicts at the top of a page.
+    public static String verdictsHtml(Optional<ModelSummary> summary) {
+        return DocumentHtml.sentences(summary.map(ModelSummary::verdicts).orElse(List.of()));
     }
 
     private String assemble(String title, Optional<ModelSummary> summary) {
@@ -57,10 +67,7 @@ public final class ModelPage {
                         Map.of(
                                 "title", Html.escape(title),
                                 "links", Html.join(sections, Section::link),
-                                "verdicts",
-                                        DocumentHtml.sentences(
-                                                summary.map(ModelSummary::verdicts)
-                                                        .orElse(List.of())),
+                                "verdicts", verdictsHtml(summary),
                                 "sections", Html.join(sections, Section::render),
                                 "version", Version.NUMBER,
                                 "style", Html.resource("page.css"),

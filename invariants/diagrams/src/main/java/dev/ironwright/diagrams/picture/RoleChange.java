@@ -11,8 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// A change of a host's role in its protocol, such as from candidate to leader.
 ///
@@ -21,7 +19,6 @@ import java.util.stream.Stream;
 ///
 /// @param stateIndex the first state with the new role
 public record RoleChange(int stateIndex, HostId host, String oldRole, String newRole) {
-    private static final Pattern ROLE_LABEL_PATTERN = Pattern.compile("\\p{Lu}{2}[\\p{Lu}\\d _-]*");
 
     /// Returns the role changes of a trace, in order. Runs the model's pictures.
     public static List<RoleChange> findAll(Instance instance, Trace trace) {
@@ -55,13 +52,8 @@ public record RoleChange(int stateIndex, HostId host, String oldRole, String new
 
     private static Optional<String> findRoleLabel(Map<HostId, Shape> shapesByHost, HostId host) {
         return Optional.ofNullable(shapesByHost.get(host))
-                .flatMap(shape -> roleLabelsIn(shape).findFirst());
-    }
-
-    private static Stream<String> roleLabelsIn(Shape shape) {
-        return shape.form() == Shape.Form.BOX && ROLE_LABEL_PATTERN.matcher(shape.label()).matches()
-                ? Stream.of(shape.label())
-                : shape.parts().stream().flatMap(RoleChange::roleLabelsIn);
+                .flatMap(HostRole::findRoleBox)
+                .map(Shape::label);
     }
 
     private static RoleChange ofFields(

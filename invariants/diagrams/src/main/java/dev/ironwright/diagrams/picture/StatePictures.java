@@ -1,6 +1,7 @@
 package dev.ironwright.diagrams.picture;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.MapMaker;
 
 import dev.ironwright.diagrams.picture.StatePicture.DepictedSubject;
 import dev.ironwright.diagrams.picture.StatePicture.PictureItem;
@@ -47,6 +48,11 @@ public final class StatePictures {
 
     /// The shape of a host without a picture, of which only the name is shown.
     private static final Shape EMPTY_SHAPE = Shape.of(Shape.Form.TEXT, "", List.of());
+
+    /// The hosts' pictures by the identity of their instance and state. Each click on a path needs
+    /// those of all its states, of which at most a few are new.
+    private static final Map<Instance, Map<GlobalState, Map<HostId, Shape>>> DRAWN_HOSTS =
+            new MapMaker().weakKeys().makeMap();
 
     private final Instance instance;
     private final PendingPackets pendingPackets;
@@ -110,21 +116,30 @@ public final class StatePictures {
                 : new StateShapes(Map.of(), List.of(), Map.of());
     }
 
-    /// Draws the hosts of each state. Hosts without a picture are omitted.
+    /// Draws the hosts of each state, unless it has been drawn before. Hosts without a picture are
+    /// omitted.
     static List<Map<HostId, Shape>> drawHosts(Instance instance, List<GlobalState> states) {
         var noShapes = Collections.nCopies(states.size(), Map.<HostId, Shape>of());
-        return hasPictures(instance)
-                ? drawOrElse(
-                        DRAWING_TIMEOUT,
-                        () -> {
-                            var pictures = new StatePictures(instance);
-                            return states.stream()
-                                    .map(state ->
-                                            pictures.drawShapes(state, List.of()).hostShapes())
-                                    .toList();
-                        },
-                        _ -> noShapes)
-                : noShapes;
+        if (!hasPictures(instance)) {
+            return noShapes;
+        }
+        var drawn = DRAWN_HOSTS.computeIfAbsent(instance, _ -> new MapMaker().weakKeys().makeMap());
+        if (states.stream().allMatch(drawn::containsKey)) {
+            return states.stream().map(drawn::get).toList();
+        }
+        return drawOrElse(
+                DRAWING_TIMEOUT,
+                () -> {
+                    var pictures = new StatePictures(instance);
+                    for (var state : states) {
+                        // A picture may hang, so it must not run under the map's lock.
+                        if (!drawn.containsKey(state)) {
+                            drawn.put(state, pictures.drawShapes(state, List.of()).hostShapes());
+                        }
+                    }
+                    return states.stream().map(drawn::get).toList();
+                },
+                _ -> noShapes);
     }
 
     private StateShapes drawShapes(GlobalState state, List<Packet<?>> packets) {

@@ -13,20 +13,25 @@ import dev.ironwright.reports.explain.Explanation;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Collects the generated code that an exported page shows.
 final class PageImplementation {
     private PageImplementation() {}
 
     static GeneratedCode of(
-            Loaded model, Instance instance, Optional<Trace> trace, boolean marksVariant) {
+            Loaded model,
+            Supplier<GeneratedImplementation> generator,
+            Instance instance,
+            Optional<Trace> trace,
+            boolean marksVariant) {
         if (ExportableSources.of(model).size() < model.sources().files().size()) {
             return GeneratedCode.missing(
                     "The generated code is omitted, because it would reveal omitted sources.");
         }
         GeneratedImplementation implementation;
         try {
-            implementation = GeneratedImplementation.generate(model);
+            implementation = generator.get();
         } catch (RuntimeException e) {
             return GeneratedCode.missing(GeneratedImplementation.describeFailure(e));
         }

@@ -1,12 +1,15 @@
 package dev.ironwright.operations.summary;
 
 import com.google.common.base.Splitter;
+import com.google.common.base.Suppliers;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.StateClaims;
+import dev.ironwright.invariants.scenario.BoundLifter;
 import dev.ironwright.operations.code.Correction;
+import dev.ironwright.operations.code.GeneratedImplementation;
 import dev.ironwright.operations.prove.ProofAttempt;
 import dev.ironwright.operations.prove.ProofDocument;
 import dev.ironwright.operations.status.ClaimEvidence;
@@ -40,7 +43,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// Collects results into a [ModelSummary]. They must all belong to the same version of the model.
 
@@ -50,6 +55,7 @@ public final class SummaryBuilder {
 
     private final Loaded model;
     private final Instance instance;
+    private final Supplier<GeneratedImplementation> implementation;
     private final Map<String, ClaimStatus> statuses = new HashMap<>();
     private final List<Sentence> remarks = new ArrayList<>();
     private Optional<Trace> trace = Optional.empty();
@@ -57,8 +63,24 @@ public final class SummaryBuilder {
     private boolean concealsVariant;
 
     public SummaryBuilder(Loaded model, Instance instance) {
+        this(model, instance, Suppliers.memoize(() -> GeneratedImplementation.generate(model)));
+    }
+
+    private SummaryBuilder(
+            Loaded model, Instance instance, Supplier<GeneratedImplementation> implementation) {
         this.model = model;
         this.instance = instance;
+        this.implementation = implementation;
+    }
+
+    /// Summarizes another branch of the same exploration, without the results that were added.
+    ///
+    /// @param inBoundsStepCount the number of steps before the bounds are lifted, if they are
+    public ModelSummary summarizeBranch(Trace branch, OptionalInt inBoundsStepCount) {
+        var builder = new SummaryBuilder(model, instance, implementation);
+        builder.concealsVariant = concealsVariant;
+        builder.addTrace(branch, "", inBoundsStepCount);
+        return builder.build();
     }
 
     /// Sets the status of a claim, unless the claim is already known to fail.
@@ -127,13 +149,23 @@ public final class SummaryBuilder {
     /// @param verdict the trace's verdict label and claim, such as `violated Agreement`. It is not
     ///     trusted, because a stored trace may be older than the model
     public void addTrace(Trace shownTrace, String verdict) {
+        addTrace(shownTrace, verdict, OptionalInt.empty());
+    }
+
+    /// Adds a trace that may continue beyond the bounds, as an exploration by hand does.
+    ///
+    /// @param inBoundsStepCount the number of steps before the bounds are lifted, if they are
+    public void addTrace(Trace shownTrace, String verdict, OptionalInt inBoundsStepCount) {
+        var steps = shownTrace.transitions();
+        int boundedCount = Math.min(steps.size(), inBoundsStepCount.orElse(steps.size()));
         trace = Optional.of(shownTrace);
         var words = Splitter.on(' ').splitToList(verdict);
         if (words.getFirst().equals("error")) {
             return; // The failing code may be a claim that never returns.
         }
         try {
-            var portableTrace = PortableTrace.of(new TitledTrace(shownTrace, "", "", ""), instance);
+            var bounded = new Trace(shownTrace.initial(), steps.subList(0, boundedCount));
+            var portableTrace = PortableTrace.of(new TitledTrace(bounded, "", "", ""), instance);
             if (portableTrace.replay(instance).isEmpty()) {
                 addRemark(
                         Sentence.caution(
@@ -142,7 +174,20 @@ public final class SummaryBuilder {
                                         + " the bounds."));
                 return;
             }
-            evaluateClaims(shownTrace);
+            evaluateClaims(shownTrace, 0, boundedCount, instance);
+            if (boundedCount < steps.size()) {
+                addRemark(
+                        new Sentence(
+                                Severity.NEUTRAL,
+                                "Beyond the checked bounds: ",
+                                "from state %s on, this execution exceeds the bounds listed below, so a check with them does not cover it."
+                                        .formatted(TraceTree.displayNumber(boundedCount + 1))));
+                evaluateClaims(
+                        shownTrace,
+                        boundedCount + 1,
+                        steps.size(),
+                        BoundLifter.liftBounds(instance));
+            }
         } catch (MistakeException e) {
             addRemark(Sentence.bad("Error: ", e.mistake().what() + "."));
             return;
@@ -170,21 +215,21 @@ public final class SummaryBuilder {
         addRemark(Sentence.caution("Recorded verdict: ", text));
     }
 
-    private void evaluateClaims(Trace execution) {
-        var claims = new StateClaims(instance);
+    private void evaluateClaims(Trace execution, int firstState, int lastState, Instance scope) {
+        var claims = new StateClaims(scope);
         var states = execution.states();
-        for (int i = 0; i < states.size(); i++) {
+        for (int i = firstState; i <= lastState; i++) {
             int previous = Math.max(0, i - 1);
             var step =
                     new Trace(states.get(previous), execution.transitions().subList(previous, i));
             var location = " at state %s of the trace.".formatted(TraceTree.displayNumber(i));
             for (var violation : claims.violations(step)) {
-                var tuple = ModelDescriptions.formatClaimInstance(violation.tuple(), instance);
+                var tuple = ModelDescriptions.formatClaimInstance(violation.tuple(), scope);
                 addStatus(
                         violation.property(),
                         new ClaimStatus(
                                 ClaimVerdict.VIOLATED,
-                                ClaimStatus.scopeOf(instance),
+                                ClaimStatus.scopeOf(scope),
                                 tuple + " is false" + location));
             }
             for (var goal : claims.goalsMet(step.last())) {
@@ -193,7 +238,7 @@ public final class SummaryBuilder {
                             goal,
                             new ClaimStatus(
                                     ClaimVerdict.REACHED,
-                                    ClaimStatus.scopeOf(instance),
+                                    ClaimStatus.scopeOf(scope),
                                     "The goal is reached" + location));
                 }
             }
@@ -243,7 +288,7 @@ public final class SummaryBuilder {
                 InstanceAssumptions.of(instance),
                 proof,
                 changes,
-                PageImplementation.of(model, instance, trace, !changes.isEmpty()));
+                PageImplementation.of(model, implementation, instance, trace, !changes.isEmpty()));
     }
 
     private ModelSummary.ClaimLine toLine(ClaimType claim) {

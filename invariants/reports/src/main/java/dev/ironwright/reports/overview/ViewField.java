@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 ///
 /// Unless the user chooses one, it is a field that has such a name, and that increases during the
 /// trace or differs between messages. Failing that, it is a counter that most messages carry.
-record ViewField(String path) {
+public record ViewField(String path) {
 
     private static final Pattern USUAL_NAME =
             Pattern.compile(
@@ -90,7 +90,8 @@ record ViewField(String path) {
                                 > 1);
     }
 
-    static boolean hasUsualName(String fieldName) {
+    /// Returns true for a name such as `view`, `currentTerm` or `epochNumber`.
+    public static boolean hasUsualName(String fieldName) {
         return USUAL_NAME.matcher(fieldName).matches();
     }
 

@@ -2,6 +2,7 @@ package dev.ironwright.launcher.cli.trace;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.ironwright.diagrams.page.EmbeddedScenario;
 import dev.ironwright.invariants.scenario.Assertion;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
@@ -65,7 +66,8 @@ public record ScenarioChoice(Scenario scenario, String modelName) {
 
     static ScenarioChoice of(String scenarioOrModelName) throws IOException {
 
-        if (FileNames.hasExtension(scenarioOrModelName, FILE_EXTENSION)
+        if ((FileNames.hasExtension(scenarioOrModelName, FILE_EXTENSION)
+                        || EmbeddedScenario.isPage(scenarioOrModelName))
                 && Files.isRegularFile(Path.of(scenarioOrModelName))) {
             var path = Path.of(scenarioOrModelName);
             var scenario = Scenario.parse(scenarioOrModelName, readScenarioText(path));
@@ -99,8 +101,8 @@ public record ScenarioChoice(Scenario scenario, String modelName) {
 
     private static String readScenarioText(Path path) throws IOException {
         try {
-            return InputFileKind.SCENARIO.read(path);
-        } catch (InputFileKind.TooLargeException e) {
+            return EmbeddedScenario.read(path);
+        } catch (InputFileKind.TooLargeException | EmbeddedScenario.NoScenarioException e) {
             throw CommandFailure.usageError(
                     "cannot read the scenario %s: %s".formatted(path, e.getMessage()));
         }
