@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.search.SuccessorGenerator;
+import dev.ironwright.invariants.scenario.Assertion;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
@@ -14,6 +15,7 @@ import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Variant;
+import dev.ironwright.reports.StepCaption;
 import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
@@ -62,6 +64,57 @@ class ScenariosTest {
         assertFalse(scenario.description().isBlank());
         assertTrue(scenario.lines().stream().anyMatch(ScenarioLine.NoteLine.class::isInstance));
         assertTrue(scenario.lines().stream().anyMatch(ScenarioLine.CheckLine.class::isInstance));
+    }
+
+    /// A note is the caption of the step before it, so it cannot be a heading of the first steps.
+    @ParameterizedTest
+    @MethodSource("scenarios")
+    void firstNoteFollowsAStepAndTheLastViolationHasANote(Scenario scenario) {
+        var result = replayed(scenario);
+        var captionedSteps = result.notes().stream().map(it -> it.stepCount()).toList();
+        assertFalse(captionedSteps.contains(0));
+        var lastViolation =
+                result.checkResults().stream()
+                        .filter(it -> it.line().assertion() instanceof Assertion.ViolatesClaim)
+                        .mapToInt(it -> it.stepCount())
+                        .max();
+        lastViolation.ifPresent(step -> assertTrue(captionedSteps.contains(step)));
+    }
+
+    @Test
+    void generatedCaptionOfADeniedVoteDoesNotSoundLikeAGrantedOne() {
+        var scenario =
+                Scenario.parse(
+                        "denied",
+                        """
+                        A denied vote
+
+                        model: raft
+
+                        server0: StartElection
+                        server1: GrantVote <- server0 RequestVote
+                        server0: BecomeLeader
+                        server0: ClientRequest
+                        server1: StartElection
+                        server0: GrantVote <- server1 RequestVote
+                        """);
+        var instance = scenario.instantiate(Loader.load("raft").model(), Map.of());
+        var trace = new ScenarioReplayer(instance).replay(scenario).trace().orElseThrow();
+        assertEquals(
+                List.of(
+                        "server1 receives RequestVote[term=1, lastIndex=0, lastTerm=0] from"
+                            + " server0, sets term to 1, sets votedFor to server0, and sends"
+                            + " VoteGranted[term=1] to server0.",
+                        "server0 receives RequestVote[term=2, lastIndex=0, lastTerm=0] from"
+                            + " server1, sets term to 2, sets votedFor to None, sets part to"
+                            + " FOLLOWER, and sends nothing."),
+                Stream.of(1, 5)
+                        .map(i ->
+                                StepCaption.of(
+                                        instance,
+                                        trace.states().get(i),
+                                        trace.transitions().get(i)))
+                        .toList());
     }
 
     /// Saving a scenario from the workbench must change only the edited lines.

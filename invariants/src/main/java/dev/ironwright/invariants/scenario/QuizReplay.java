@@ -72,6 +72,11 @@ public final class QuizReplay {
         return visibleReplay;
     }
 
+    /// Returns the whole execution, including the hidden states.
+    public Optional<Trace> completeTrace() {
+        return completeReplay.trace();
+    }
+
     public List<QuizQuestion> questions() {
         return questions;
     }
@@ -87,17 +92,6 @@ public final class QuizReplay {
     /// Returns the number of states, including the hidden ones.
     public int stateCount() {
         return completeReplay.trace().map(Trace::length).orElse(0);
-    }
-
-    /// Returns true if the scenario's execution starts with this one.
-    public boolean startsWith(Trace prefix) {
-        return prefix.length() <= stateCount()
-                && completeReplay
-                        .trace()
-                        .orElseThrow()
-                        .states()
-                        .subList(0, prefix.length())
-                        .equals(prefix.states());
     }
 
     /// Uncovers all states before the one that the first unsolved question asks about.

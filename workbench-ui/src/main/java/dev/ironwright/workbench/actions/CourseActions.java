@@ -17,10 +17,13 @@ import dev.ironwright.workbench.state.WindowState;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /// Opens lessons and labs, and connects the open lab to the editor and the other pages.
@@ -63,6 +66,21 @@ public final class CourseActions {
     public void install(CourseService course) {
         labs.install(course);
         threads.submit(course::lessons, lessons::set);
+        workbench.explore().scenario().setGradedFiles(file -> isGraded(course, file));
+    }
+
+    /// Returns true for a scenario that a lab grades, and for its copy in the lab's handout.
+    private static boolean isGraded(CourseService course, Path file) {
+        var labFolder =
+                Optional.ofNullable(file.toAbsolutePath().getParent())
+                        .flatMap(course::findLabFolder);
+        try {
+            return labFolder.isPresent()
+                    && course.readLab(labFolder.get()).submittedFiles().stream()
+                            .anyMatch(it -> Objects.equals(it.getFileName(), file.getFileName()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public ReadOnlyObjectProperty<List<Lesson>> lessonsProperty() {

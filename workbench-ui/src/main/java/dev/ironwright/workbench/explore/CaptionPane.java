@@ -1,7 +1,5 @@
 package dev.ironwright.workbench.explore;
 
-import atlantafx.base.theme.Styles;
-
 import dev.ironwright.invariants.scenario.QuizQuestion;
 import dev.ironwright.invariants.scenario.ScenarioLine;
 import dev.ironwright.workbench.controls.Buttons;
@@ -11,50 +9,64 @@ import dev.ironwright.workbench.explore.scenario.ScenarioQuiz;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 
 import javafx.beans.value.ObservableValue;
-import javafx.geometry.Pos;
+import javafx.css.PseudoClass;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 
-/// Shows the question of the current slide, or else its answers and notes.
+/// Shows the question of the current slide, or else its answers and its caption. The caption is the
+/// state's notes, or a sentence about the step that led to it.
 final class CaptionPane extends VBox {
+    private static final PseudoClass COMPACT = PseudoClass.getPseudoClass("compact");
+
+    private static final PseudoClass DETOUR = PseudoClass.getPseudoClass("detour");
+
+    private static final PseudoClass SMALL = PseudoClass.getPseudoClass("small");
+
+    /// A longer note would take more than two lines in the large font of a presentation.
+    private static final int MAX_LARGE_LENGTH = 150;
+
     private final ExploreViewModel explore;
+    private final PresentationViewModel presentation;
     private final ScenarioQuiz quiz;
     private final Label noteLabel = createLabel("", "slide-note");
-    private final Button nextButton = new Button("Next");
-    private final HBox noteRow = new HBox(10, noteLabel, Panes.spacer(), nextButton);
+    private final DetourBar detourBar;
+    private final HBox noteRow = new HBox(10);
+    private final Region status;
     private final VBox answersBox = new VBox(2);
     private final VBox questionBox;
     private final Label nextStepLabel = createLabel("", "slide-next-step");
     private final Label promptLabel = createLabel("", "slide-prompt");
     private final AnswerInput answerInput;
-    private double minCaptionHeight;
 
-    CaptionPane(ExploreViewModel explore) {
+    /// @param status the page's status, which shares the caption's line except in a scenario
+    CaptionPane(ExploreViewModel explore, Region status) {
         this.explore = explore;
+        this.status = status;
         quiz = explore.scenario().questions();
-        var presentation = explore.presentation();
+        presentation = explore.presentation();
         setMinHeight(USE_PREF_SIZE);
         getStyleClass().add("caption-pane");
-        nextButton.setId("next-slide");
-        nextButton.getStyleClass().addAll(Styles.ACCENT, Styles.SMALL);
-        nextButton.setMinWidth(USE_PREF_SIZE);
-        nextButton.setOnAction(_ -> presentation.goForward());
-        Buttons.setHelpText(nextButton, "Show the next step or question (Page Down)");
-        noteRow.setAlignment(Pos.BOTTOM_LEFT);
-        setVgrow(noteRow, Priority.ALWAYS);
+        detourBar = new DetourBar(explore);
+
+        noteLabel.setMinWidth(0);
+        noteLabel.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);
+        HBox.setHgrow(noteLabel, Priority.ALWAYS);
+        noteRow.getChildren().setAll(noteLabel, detourBar);
         noteRow.setMinHeight(USE_PREF_SIZE);
-        noteRow.getStyleClass().addAll("standing-line", "standing-note");
+        noteRow.getStyleClass().add("standing-note");
         var revealButton = new Button("Reveal");
         revealButton.setId("reveal-answer");
         revealButton.setMinWidth(USE_PREF_SIZE);
-        revealButton.setOnAction(_ -> presentation.goForward());
+        revealButton.setOnAction(_ -> presentation.turnPage());
         answerInput =
                 new AnswerInput(quiz.feedbackProperty(), presentation::submitAnswer, revealButton);
         questionBox = new VBox(2, nextStepLabel, promptLabel, answerInput);
@@ -65,41 +77,50 @@ final class CaptionPane extends VBox {
         explore.presentationModeProperty().subscribe(on -> Panes.setShown(revealButton, on));
         List.<ObservableValue<?>>of(
                         presentation.slideProperty(),
+                        presentation.stepCaptionProperty(),
+                        presentation.whatIf().statusProperty(),
+                        presentation.whatIf().alternativesProperty(),
                         explore.positionChangeCountProperty(),
                         explore.annotationChangeCountProperty(),
                         explore.scenario().titleProperty(),
                         explore.scenario().descriptionProperty(),
                         quiz.openedScenarioProperty())
-                .forEach(it -> it.subscribe(_ -> showNotes()));
+                .forEach(it -> it.subscribe(_ -> showCaption()));
     }
 
-    @Override
-    protected double computePrefHeight(double width) {
-        return Math.max(minCaptionHeight, super.computePrefHeight(width));
-    }
-
-    private void showNotes() {
-        var presentation = explore.presentation();
-        noteLabel.setText(
-                explore.explorationTree().map(tree -> notesOn(tree.currentNode())).orElse(""));
-        boolean isGuided =
-                quiz.quizReplay()
-                        .filter(it ->
-                                it.stateCount() > 1
-                                        && (!it.questions().isEmpty()
-                                                || !it.visibleReplay().notes().isEmpty()))
-                        .isPresent();
-        Panes.setShown(
-                nextButton,
-                isGuided
-                        && presentation.canGoForward()
-                        && !explore.presentationModeProperty().get());
+    private void showCaption() {
+        var text = presentation.whatIf().statusProperty().get();
+        if (text.isEmpty()) {
+            text = explore.explorationTree().map(tree -> notesOn(tree.currentNode())).orElse("");
+        }
+        boolean isPresenting = explore.presentationModeProperty().get();
+        boolean isCompact = !isPresenting && !presentation.hasSlides() && text.isEmpty();
+        noteLabel.setText(text.isEmpty() ? presentation.stepCaptionProperty().get() : text);
+        noteLabel.setWrapText(!isCompact);
+        // On one line, the caption takes only the width that the status leaves.
+        noteLabel.setPrefWidth(isCompact ? 0 : USE_COMPUTED_SIZE);
+        noteLabel.pseudoClassStateChanged(
+                SMALL, text.isEmpty() || text.length() > MAX_LARGE_LENGTH);
+        Buttons.setHelpText(noteLabel, noteLabel.getText());
+        noteRow.pseudoClassStateChanged(COMPACT, isCompact);
+        noteRow.pseudoClassStateChanged(DETOUR, presentation.isOnDetour());
+        placeStatus(isCompact ? noteRow : this, isCompact ? 1 : isPresenting ? 0 : 3);
+        detourBar.update();
         boolean isAsking = presentation.slideProperty().get().askedQuestion().isPresent();
-        // A slide without a note keeps the caption's height, so that the diagram does not move.
-        boolean isBlank = !isAsking && noteLabel.getText().isEmpty();
-        minCaptionHeight = isGuided && isBlank ? getHeight() : 0;
-        requestLayout();
-        Panes.setShown(noteRow, !isAsking && (isGuided || !isBlank));
+        Panes.setShown(noteRow, !isAsking && explore.explorationTree().isPresent() || isCompact);
+    }
+
+    private void placeStatus(Pane parent, int index) {
+        if (parent.getChildren().indexOf(status) != index) {
+            getChildren().remove(status);
+            noteRow.getChildren().remove(status);
+            parent.getChildren().add(index, status);
+        }
+    }
+
+    /// Opens the menu of variants, also while a question hides its button.
+    void showVariants() {
+        detourBar.showVariants(this);
     }
 
     /// Returns the notes of a state that are not prompts. The first state also has the introduction.

@@ -83,7 +83,7 @@ public final class ExploreView extends StackPane {
         this.viewModel = viewModel;
         getStyleClass().add("explore");
         presentation = viewModel.presentation();
-        captionPane = new CaptionPane(viewModel);
+        captionPane = new CaptionPane(viewModel, statusSlot);
         statusView = new ExploreStatusView(viewModel, context);
         showStatusIn(Optional.empty());
         hostsView = new HostsView(viewModel.hosts(), palette);
@@ -196,7 +196,7 @@ public final class ExploreView extends StackPane {
         VBox.setVgrow(stage, Priority.ALWAYS);
         centre.setMinWidth(0);
         centre.getChildren().add(stage);
-        var presentationKeys = new PresentationKeys(presentation);
+        var presentationKeys = new PresentationKeys(presentation, captionPane::showVariants);
         viewModel
                 .presentationModeProperty()
                 .subscribe(isPresenting -> {
@@ -204,13 +204,12 @@ public final class ExploreView extends StackPane {
                     Panes.setShown(centreSplit, !isPresenting);
                     Panes.setShown(presentationPane, isPresenting);
                     if (isPresenting) {
-                        presentationPane.adoptNodes(
-                                diagramPane, networkBar, statusSlot, captionPane);
+                        presentationPane.adoptNodes(diagramPane, networkBar, captionPane);
                         addEventFilter(KeyEvent.KEY_PRESSED, presentationKeys);
                     } else {
                         hostsHolder.getChildren().setAll(hostsView);
                         diagramHolder.getChildren().setAll(diagramPane);
-                        bottomBars.getChildren().setAll(captionPane, networkBar, statusSlot);
+                        bottomBars.getChildren().setAll(networkBar, captionPane);
                         removeEventFilter(KeyEvent.KEY_PRESSED, presentationKeys);
                     }
                 });
@@ -220,13 +219,11 @@ public final class ExploreView extends StackPane {
 
     /// Lets Page Down and Page Up move through a scenario outside presentation mode too.
     private void turnPage(KeyEvent event) {
-        if (isPresenting()
-                || viewModel.scenario().questions().quizReplay().isEmpty()
-                || event.getTarget() instanceof TextArea) {
+        if (isPresenting() || !presentation.hasSlides() || event.getTarget() instanceof TextArea) {
             return;
         }
         if (event.getCode() == KeyCode.PAGE_DOWN || event.getCode() == KeyCode.PAGE_UP) {
-            new PresentationKeys(presentation).handle(event);
+            new PresentationKeys(presentation, captionPane::showVariants).handle(event);
         }
     }
 
@@ -242,7 +239,8 @@ public final class ExploreView extends StackPane {
         } else if (isPresenting()
                 ? !hostsView.isFocusWithin()
                 : captionPane.isFieldFocused()
-                        || !viewModel.hosts().allowsSteps() && !isFocusWithin()) {
+                        || viewModel.scenario().questions().currentQuestion().isPresent()
+                                && !isFocusWithin()) {
             hostsView.requestFocus();
         }
     }

@@ -85,7 +85,7 @@ public final class ExploreViewModel {
         inspection =
                 new InspectionViewModel(
                         threads, traceViewModel.showsCodeProperty(), presentationMode);
-        presentation = new PresentationViewModel(this);
+        presentation = new PresentationViewModel(this, services, threads);
         bugHuntMode.subscribe((_, _) -> session.get().ifPresent(_ -> onPositionChanged()));
         presentationMode.subscribe((_, _) -> session.get().ifPresent(_ -> onPositionChanged()));
     }
@@ -314,9 +314,9 @@ public final class ExploreViewModel {
         isLoadingSession = false;
     }
 
-    /// Returns true during a manual bug hunt, and while a quiz question is open.
+    /// Returns true during a manual bug hunt, and while a graded question is open.
     public boolean isSearchDisabled() {
-        return bugHuntMode.get() || scenario.questions().currentQuestion().isPresent();
+        return bugHuntMode.get() || presentation.locksSteps();
     }
 
     /// True during a manual bug hunt, which disables searches.
@@ -344,11 +344,9 @@ public final class ExploreViewModel {
         takeStep(chosenStep.transition());
     }
 
-    /// Returns the steps of the current state, unless they are being loaded or a question is open.
+    /// Returns the steps of the current state, unless they are being loaded or are locked.
     Optional<AvailableSteps> availableSteps() {
-        return actionListViewModel
-                .availableSteps()
-                .filter(_ -> scenario.questions().currentQuestion().isEmpty());
+        return actionListViewModel.availableSteps().filter(_ -> !presentation.locksSteps());
     }
 
     /// Takes a step after any unfinished commands, or reports that it is no longer enabled.

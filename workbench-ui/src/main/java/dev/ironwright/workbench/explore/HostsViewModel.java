@@ -26,7 +26,7 @@ public record HostsViewModel(ExploreViewModel exploreViewModel) implements HostC
 
     @Override
     public boolean allowsSteps() {
-        return exploreViewModel.scenario().questions().currentQuestion().isEmpty();
+        return !exploreViewModel.presentation().locksSteps();
     }
 
     @Override

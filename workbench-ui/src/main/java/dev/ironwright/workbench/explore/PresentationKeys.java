@@ -7,16 +7,19 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
 /// Handles the keys that presenters' remote controls send.
-record PresentationKeys(PresentationViewModel presentation) implements EventHandler<KeyEvent> {
+record PresentationKeys(PresentationViewModel presentation, Runnable showVariants)
+        implements EventHandler<KeyEvent> {
     @Override
     public void handle(KeyEvent event) {
         if (event.isShortcutDown() || isNeededByTarget(event)) {
             return;
         }
         switch (event.getCode()) {
-            case RIGHT, DOWN, PAGE_DOWN, SPACE -> presentation.goForward();
+            case PAGE_DOWN -> presentation.turnPage();
+            case RIGHT, DOWN, SPACE -> presentation.goForward();
             case LEFT, UP, PAGE_UP -> presentation.goBack();
             case HOME -> presentation.goToStart();
+            case W -> showVariants.run();
             // A remote control's "start" button sends F5, which must not start a search.
             case F5 -> {}
             default -> {
@@ -27,14 +30,15 @@ record PresentationKeys(PresentationViewModel presentation) implements EventHand
     }
 
     /// Returns true if the focused control needs this key, so that it must not act as a
-    /// presentation shortcut. Buttons need Space. A text field needs Left, Right, Home and
-    /// Space, unless it is empty or all its text is selected.
+    /// presentation shortcut. Buttons need Space. A text field needs letters. It needs Left,
+    /// Right, Home and Space, unless it is empty or all its text is selected.
     private static boolean isNeededByTarget(KeyEvent event) {
         return switch (event.getTarget()) {
             case TextInputControl field ->
                     switch (event.getCode()) {
                         case LEFT, RIGHT, HOME, SPACE ->
                                 field.getSelection().getLength() < field.getLength();
+                        case W -> true;
                         default -> false;
                     };
             case ButtonBase _ -> event.getCode() == KeyCode.SPACE;

@@ -40,6 +40,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Opens scenario files for exploration, and saves the explored path and its notes as a
@@ -61,6 +62,12 @@ public final class ScenarioViewModel {
     /// The contents of each exploration when it was last opened or saved.
     private final Map<ExplorationTree, ExplorationContents> savedContents = new HashMap<>();
 
+    /// The file that each exploration was opened from or last saved to.
+    private final Map<ExplorationTree, ScenarioFile> filesByTree = new HashMap<>();
+
+    private record ScenarioFile(Path path, boolean wasSaved) {}
+
+    private Predicate<Path> isGraded = _ -> false;
     private final ScenarioQuiz questions;
     private String baseCommandLine = "";
     private final BackgroundJob<Void> backgroundJob;
@@ -106,6 +113,11 @@ public final class ScenarioViewModel {
     /// The questions of an opened scenario.
     public ScenarioQuiz questions() {
         return questions;
+    }
+
+    /// Sets the test of whether a lab grades a scenario file. It runs in the background.
+    public void setGradedFiles(Predicate<Path> test) {
+        isGraded = test;
     }
 
     public StringProperty titleProperty() {
@@ -217,7 +229,7 @@ public final class ScenarioViewModel {
         }
     }
 
-    /// Records that an exploration starts from a check's trace, so it has no unsaved steps.
+    /// Records that an exploration starts from a check's trace or a replay, so it has no unsaved steps.
     void onStartedFromTrace(ConfiguredModel configuredModel, ExplorationTree tree) {
         savedContents.put(tree, contentsOf(tree));
         commandLine.set(configuredModel.commandLine());
@@ -244,11 +256,17 @@ public final class ScenarioViewModel {
 
     /// Opens a scenario file.
     public void openScenario(Path file) {
-        openScenario(() -> {
-            var scenario = Scenario.parse(file.toString(), InputFileKind.SCENARIO.read(file));
-            var resolvedModelName = new StoredPaths(file).findScenarioModel(scenario.modelName());
-            return openScenario(scenario, resolvedModelName, file.toString());
-        });
+        var gradedTest = isGraded;
+        openScenario(
+                Optional.of(file),
+                () -> {
+                    var scenario =
+                            Scenario.parse(file.toString(), InputFileKind.SCENARIO.read(file));
+                    var resolvedModelName =
+                            new StoredPaths(file).findScenarioModel(scenario.modelName());
+                    return openScenario(
+                            scenario, resolvedModelName, file.toString(), gradedTest.test(file));
+                });
     }
 
     /// Opens a bundled scenario, hiding the current exploration while it loads.
@@ -261,28 +279,35 @@ public final class ScenarioViewModel {
     ///
     /// @param scenarioName the scenario's command-line name
     public void openScenario(String scenarioName, String scenarioText) {
-        openScenario(() -> {
-            var scenario = Scenario.parse(scenarioName, scenarioText);
-            return openScenario(scenario, scenario.modelName(), scenarioName);
-        });
+        openScenario(
+                Optional.empty(),
+                () -> {
+                    var scenario = Scenario.parse(scenarioName, scenarioText);
+                    return openScenario(scenario, scenario.modelName(), scenarioName, false);
+                });
     }
 
-    private void openScenario(Threads.Task<OpenedScenario> loadTask) {
+    private void openScenario(Optional<Path> file, Threads.Task<OpenedScenario> loadTask) {
         statusMessage.set("");
         backgroundJob.start(
                 () -> {
                     var openedScenario = loadTask.run();
                     return Map.entry(openedScenario, ScenarioTreeReader.readTree(openedScenario));
                 },
-                scenarioAndTree ->
-                        showScenario(scenarioAndTree.getKey(), scenarioAndTree.getValue()),
+                scenarioAndTree -> {
+                    var tree = scenarioAndTree.getValue();
+                    if (file.isPresent() && tree.isPresent()) {
+                        filesByTree.put(tree.get(), new ScenarioFile(file.get(), false));
+                    }
+                    showScenario(scenarioAndTree.getKey(), tree);
+                },
                 failure ->
                         statusMessage.set(
                                 "The scenario cannot be opened: " + failure.getMessage()));
     }
 
     private OpenedScenario openScenario(
-            Scenario scenario, String modelNameOrPath, String scenarioName) {
+            Scenario scenario, String modelNameOrPath, String scenarioName, boolean graded) {
         var openedModel = services.modelLoader().open(modelNameOrPath);
         var variantSettings =
                 openedModel.variant().map(Variant::settings).orElse(Map.<String, String>of());
@@ -292,7 +317,7 @@ public final class ScenarioViewModel {
                 new ConfiguredModel(
                         modelNameOrPath, openedModel, instance, Plan.DEFAULT, commandLine);
         var exploredModel = new ExploredModel(services.explorerFactory(), instance, Plan.DEFAULT);
-        return OpenedScenario.replay(scenario, configuredModel, exploredModel);
+        return OpenedScenario.replay(scenario, configuredModel, exploredModel, graded);
     }
 
     /// Displays a scenario that has been replayed. If the replay failed before reaching the
@@ -312,6 +337,11 @@ public final class ScenarioViewModel {
             return;
         }
         var tree = loadedTree.orElseThrow();
+        if (!replayResult.notes().isEmpty() || !replayResult.questions().isEmpty()) {
+            exploreViewModel
+                    .presentation()
+                    .setLecture(tree, ScenarioTreeReader.addUnlockedStates(openedScenario, tree));
+        }
         exploreViewModel.openSession(
                 new ExplorationSession(
                         openedScenario.configuredModel(),
@@ -338,19 +368,24 @@ public final class ScenarioViewModel {
         var trace = openedScenario.replayResult().trace();
         if (tree.isEmpty() || trace.isEmpty()) {
             questions.startQuiz(openedScenario, Optional.empty());
-            openScenario(() -> openedScenario);
+            openScenario(Optional.empty(), () -> openedScenario);
             return;
         }
         questions.startQuiz(openedScenario, tree);
-        var currentNode = tree.get().currentNode();
-        Runnable unlock = () -> ScenarioTreeReader.addUnlockedStates(openedScenario, tree.get());
+        Runnable unlock =
+                () ->
+                        exploreViewModel
+                                .presentation()
+                                .setLecture(
+                                        tree.get(),
+                                        ScenarioTreeReader.addUnlockedStates(
+                                                openedScenario, tree.get()));
         // A student's answers are worth saving, but a lecturer's are not.
         if (exploreViewModel.presentationModeProperty().get()) {
             runWithoutMarkingUnsaved(tree.get(), unlock);
         } else {
             unlock.run();
         }
-        tree.get().moveTo(currentNode);
     }
 
     /// Replaces the current state's notes. A blank text removes them.
@@ -368,6 +403,20 @@ public final class ScenarioViewModel {
                 });
     }
 
+    /// Saves the tree where it was last saved, or else prompts for a file. An opened file is not
+    /// replaced without a prompt, because it may be a lecture or a lab's handout.
+    public void save(FileChoosers fileChoosers) {
+        currentFile()
+                .filter(ScenarioFile::wasSaved)
+                .ifPresentOrElse(
+                        file -> save(file.path(), () -> saveAs(fileChoosers)),
+                        () -> saveAs(fileChoosers));
+    }
+
+    private Optional<ScenarioFile> currentFile() {
+        return exploreViewModel.explorationTree().map(filesByTree::get);
+    }
+
     /// Prompts for a file, and saves the tree there.
     public void saveAs(FileChoosers fileChoosers) {
         saveAs(fileChoosers, () -> {});
@@ -381,7 +430,10 @@ public final class ScenarioViewModel {
                         .replaceAll("[^a-z0-9]+", "-")
                         .replaceAll("^-|-$", "");
         fileChoosers
-                .chooseScenarioSaveFile((fileName.isEmpty() ? "my" : fileName) + ".scenario")
+                .chooseScenarioSaveFile(
+                        currentFile()
+                                .map(it -> String.valueOf(it.path().getFileName()))
+                                .orElse((fileName.isEmpty() ? "my" : fileName) + ".scenario"))
                 .ifPresent(file -> save(file, () -> saveAs(fileChoosers, onSaved), onSaved));
     }
 
@@ -425,6 +477,7 @@ public final class ScenarioViewModel {
 
     private void markSaved(Path file, ExplorationTree tree, Runnable onSaved) {
         savedContents.put(tree, contentsOf(tree));
+        filesByTree.put(tree, new ScenarioFile(file, true));
         baseCommandLine = "";
         commandLine.set(new CommandLineBuilder("scenario").addArgument(file.toString()).toString());
         statusMessage.set(SAVED_PREFIX + file);
@@ -443,7 +496,9 @@ public final class ScenarioViewModel {
     }
 
     private Threads.Task<String> serializationTask(ExplorationSession session, Path file) {
-        var treeWriter = new ScenarioTreeWriter(session);
+        var treeWriter =
+                new ScenarioTreeWriter(
+                        session, exploreViewModel.presentation().mainPath(session.tree()));
         var hiddenLines = questions.hiddenLines(session.tree());
         var scenarioTitle = title.get().isBlank() ? titleFromFileName(file) : title.get();
         var descriptionText = description.get();

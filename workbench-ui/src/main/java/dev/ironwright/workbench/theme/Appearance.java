@@ -19,6 +19,7 @@ public final class Appearance {
                     "search.css",
                     "trace.css",
                     "explore.css",
+                    "lecture.css",
                     "claims.css",
                     "machine.css");
 

@@ -230,6 +230,7 @@ class ExploreViewModelTest {
                 runner0: Hand
                 ask: runner1.had
                 """);
+        explore.scenario().setGradedFiles(file::equals);
         explore.scenario().openScenario(file);
         settle();
         assertTrue(explore.explorationTree().isEmpty());

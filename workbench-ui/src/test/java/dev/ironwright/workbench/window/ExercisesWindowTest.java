@@ -51,6 +51,7 @@ class ExercisesWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             ExploreWindowTest.explore(window, "lock");
             window.chooseScenario(file);
+            Fx.run(() -> window.model().explore().scenario().setGradedFiles(file::equals));
             Fx.run(() -> window.model().explore().scenario().openScenario(file));
             window.until("the question", () -> window.shows("#next-slide"));
             settle(window);

@@ -233,10 +233,10 @@ class ExploreWindowTest {
             explore(window, "paxos");
             openScenario(window, "paxos/duelling-proposers");
             window.screenshot("29-scenario");
-            assertEquals(List.of("proposer0 starts ballot 1."), current(window).notes());
+            assertEquals(List.of(), current(window).notes());
             assertEquals(19, tree(window).activePath().size());
 
-            for (int depth = 1; depth <= 5; depth++) {
+            for (int depth = 1; depth <= 8; depth++) {
                 window.press(KeyCode.ALT, KeyCode.RIGHT);
                 settle(window);
                 assertEquals(depth, current(window).depth());
@@ -379,7 +379,10 @@ class ExploreWindowTest {
                     var tree = explore.explorationTree().orElseThrow();
                     int visibleCount =
                             explore.presentationModeProperty().get()
-                                            || !explore.hosts().allowsSteps()
+                                            || explore.scenario()
+                                                    .questions()
+                                                    .currentQuestion()
+                                                    .isPresent()
                                     ? tree.currentNode().depth() + 1
                                     : tree.activePath().size();
                     return explore.traceViewModel().stepRowsProperty().get().size() == visibleCount

@@ -79,7 +79,12 @@ public record Correction(
     }
 
     private static Correction replay(Loaded model, Instance original, TraceTree recorded) {
-        var instance = withSettingsOf(original, model.model());
+        return replay(model, withSettingsOf(original, model.model()), original, recorded);
+    }
+
+    /// Replays a trace of `original` in `instance`, up to the first state that differs.
+    static Correction replay(
+            Loaded model, Instance instance, Instance original, TraceTree recorded) {
         var stepper = new SuccessorGenerator(instance);
         var network = original.setup().network();
         var candidates =
@@ -128,7 +133,7 @@ public record Correction(
     }
 
     /// The model keeps its own network unless the user chose one, because a variant may change it.
-    private static Instance withSettingsOf(Instance original, Model model) {
+    static Instance withSettingsOf(Instance original, Model model) {
         var settings = BoundsType.settingsOf(original.bounds());
         settings.keySet().retainAll(Values.map(model.bounds().bounds(), BoundsType.Bound::name));
         var declaredNetwork = original.model().within(original.bounds()).setup().network();
@@ -152,7 +157,7 @@ public record Correction(
         return TextFormat.joinWithAnd(names);
     }
 
-    private static boolean hasSameInput(TraceEvent event, TraceEvent recorded) {
+    static boolean hasSameInput(TraceEvent event, TraceEvent recorded) {
         if (event instanceof TraceEvent.ActionStep one
                 && recorded instanceof TraceEvent.ActionStep other) {
             return one.hostName().equals(other.hostName())
@@ -163,8 +168,7 @@ public record Correction(
         return event.equals(recorded);
     }
 
-    private static String disabledReason(
-            List<Disabled> disabled, Instance instance, TraceEvent event) {
+    static String disabledReason(List<Disabled> disabled, Instance instance, TraceEvent event) {
         return disabled.stream()
                 .filter(it -> hasSameInput(TraceEvent.of(attemptedStep(it), instance), event))
                 .findFirst()

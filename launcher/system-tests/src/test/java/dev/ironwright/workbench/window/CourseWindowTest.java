@@ -22,6 +22,7 @@ import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Labeled;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.DataFormat;
 import javafx.scene.input.KeyCode;
@@ -190,19 +191,21 @@ class CourseWindowTest {
             var explore = window.model().explore();
             var firstPart = Fx.call(explore::explorationTree).orElseThrow();
             int questionCount = 0;
-            int blankCount = 0;
+
             while (Fx.call(
                     () ->
-                            explore.isSearchDisabled()
+                            explore.scenario().questions().currentQuestion().isPresent()
                                     || firstPart.currentNode().lastVisitedChild().isPresent())) {
-                double captionTop = captionTop(window);
+
                 window.press(KeyCode.PAGE_DOWN);
                 ExploreWindowTest.settle(window);
-                if (Fx.call(() -> window.shows(".slide-note"))
-                        && window.text(".slide-note").isEmpty()) {
-                    assertEquals(captionTop, captionTop(window), 1);
-                    blankCount++;
-                }
+                window.until(
+                        "a caption or a question",
+                        () ->
+                                window.shows("#answer")
+                                        || !((Labeled) window.node(".slide-note"))
+                                                .getText()
+                                                .isBlank());
                 if (Fx.call(() -> window.shows("#answer"))) {
                     LaptopScreen.capture(window, "lecture-" + ++questionCount);
                 } else if (Fx.call(() -> window.shows(".slide-answer"))) {
@@ -213,15 +216,29 @@ class CourseWindowTest {
                         window, Math.min(5, ExploreWindowTest.current(window).depth()));
                 LaptopScreen.assertLifelinesAreUnderCards(window);
             }
-            assertTrue(blankCount > 0);
+
             window.press(KeyCode.PAGE_DOWN);
             window.await(explore.scenario().titleProperty(), "Duelling proposers"::equals);
         }
     }
 
-    private static double captionTop(OpenWindow window) {
-        Fx.awaitPulses(2);
-        return Fx.call(() -> Nodes.screenBounds(window.node(".caption-pane")).getMinY());
+    @Tag("integration")
+    @Test
+    void questionsLockStepsOnlyInAScenarioThatALabGrades() {
+        try (var window = openStartPage(Theme.LIGHT)) {
+            var explore = window.model().explore();
+            for (var name : List.of("failover", "handout/apples-and-bread")) {
+                var previousTree = Fx.call(explore::explorationTree);
+                var file = COURSE_FOLDER.resolve("view-changes/" + name + ".scenario");
+                Fx.run(() -> window.model().open(file.toString()));
+                window.until(
+                        "the scenario",
+                        () ->
+                                explore.explorationTree().isPresent()
+                                        && !explore.explorationTree().equals(previousTree));
+                assertEquals(name.equals("failover"), Fx.call(explore.hosts()::allowsSteps));
+            }
+        }
     }
 
     @Tag("integration")

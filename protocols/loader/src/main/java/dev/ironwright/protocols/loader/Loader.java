@@ -239,6 +239,11 @@ public final class Loader {
     ///
     /// @throws LoadException if the model is missing or a variant is unreadable
     public static List<Variant> configurations(String modelName) {
+        return variants(modelName).stream().filter(Variant::isConfiguration).toList();
+    }
+
+    /// Returns all variants of a model. For internal use; this member is not public API.
+    public static List<Variant> variants(String modelName) {
         List<SourceFile> variantFiles =
                 switch (ModelName.parse(modelName)) {
                     case ModelName.BuiltIn(var libraryEntry, var _) ->
@@ -247,10 +252,7 @@ public final class Loader {
                     case ModelName.Folder(var path, var _) -> SourceReader.readVariants(path);
                     case ModelName.JarFile _ -> List.of();
                 };
-        return variantFiles.stream()
-                .map(file -> VariantPatch.read(file).variant())
-                .filter(Variant::isConfiguration)
-                .toList();
+        return variantFiles.stream().map(file -> VariantPatch.read(file).variant()).toList();
     }
 
     private static Loaded loadBuiltIn(Library.Entry libraryEntry, Optional<Variant> configuration) {

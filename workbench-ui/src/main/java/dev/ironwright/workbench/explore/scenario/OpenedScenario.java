@@ -19,11 +19,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// A loaded scenario, its model and the result of replaying it.
+///
+/// @param isGraded whether a lab grades the answers, so that the user must not try steps first
+/// @param showsBranches whether the saved branches reveal no hidden state, and are thus opened
 public record OpenedScenario(
         ConfiguredModel configuredModel,
         ExploredModel exploredModel,
         List<GlobalState> initialStates,
-        QuizReplay quizReplay) {
+        QuizReplay quizReplay,
+        boolean isGraded,
+        boolean showsBranches) {
 
     public OpenedScenario {
         initialStates = List.copyOf(initialStates);
@@ -31,7 +36,10 @@ public record OpenedScenario(
 
     /// Replays a scenario, and prepares its questions. Runs model code.
     public static OpenedScenario replay(
-            Scenario scenario, ConfiguredModel configuredModel, ExploredModel exploredModel) {
+            Scenario scenario,
+            ConfiguredModel configuredModel,
+            ExploredModel exploredModel,
+            boolean isGraded) {
         var explorer = exploredModel.exploration(false);
         var completeReplay = explorer.replayRevealingAnswers(scenario);
         var picturedStates =
@@ -48,11 +56,25 @@ public record OpenedScenario(
                         .flatMap(item -> labelsOf(item.shape()))
                         .distinct()
                         .toList();
+        var replay = QuizReplay.of(completeReplay, cardLabels);
+        // The first branch is the one that leaves the main path last.
+        var sharedStateCount =
+                scenario.lines().stream()
+                        .flatMap(line -> ScenarioTreeReader.sharedStateCount(line).stream())
+                        .findFirst();
+        boolean showsDetours =
+                !isGraded
+                        && sharedStateCount.isPresent()
+                        && replay.firstUnsolvedQuestion()
+                                .filter(it -> it.stepCount() >= Math.max(1, sharedStateCount.get()))
+                                .isPresent();
         return new OpenedScenario(
                 configuredModel,
                 exploredModel,
                 explorer.initialStates(),
-                QuizReplay.of(completeReplay, cardLabels));
+                showsDetours ? replay.withLeadingSteps() : replay,
+                isGraded,
+                showsDetours || replay.firstUnsolvedQuestion().isEmpty());
     }
 
     private static Stream<String> labelsOf(Shape shape) {
@@ -79,7 +101,8 @@ public record OpenedScenario(
     }
 
     OpenedScenario withReplay(QuizReplay newReplay) {
-        return new OpenedScenario(configuredModel, exploredModel, initialStates, newReplay);
+        return new OpenedScenario(
+                configuredModel, exploredModel, initialStates, newReplay, isGraded, showsBranches);
     }
 
     /// Returns the number of visible steps, or -1 if even the initial state is hidden.
@@ -92,6 +115,9 @@ public record OpenedScenario(
         var hiddenLines = new ArrayList<ScenarioLine>();
         int stepCount = 0;
         for (var line : scenario().lines()) {
+            if (showsBranches && ScenarioTreeReader.sharedStateCount(line).isPresent()) {
+                break;
+            }
             stepCount += line instanceof ScenarioLine.StepLine ? 1 : 0;
             if (stepCount > visibleStepCount()) {
                 hiddenLines.add(line);

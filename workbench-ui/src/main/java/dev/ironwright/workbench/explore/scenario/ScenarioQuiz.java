@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Checks answers to a scenario's quiz questions. Later states stay hidden, and stepping is
-/// disabled, until the current question is answered correctly.
+/// Checks answers to a scenario's quiz questions. Later states stay hidden until the current
+/// question is answered correctly.
 public final class ScenarioQuiz {
 
     public static final String CORRECT_FEEDBACK = "Correct.";
@@ -48,6 +48,11 @@ public final class ScenarioQuiz {
     /// Returns the open question, if any.
     public Optional<QuizQuestion> currentQuestion() {
         return quizReplay().flatMap(QuizReplay::firstUnsolvedQuestion);
+    }
+
+    /// Returns true if a question is open, and a lab grades its answer.
+    public boolean hasGradedQuestion() {
+        return currentQuestion().isPresent() && openedScenario.get().orElseThrow().isGraded();
     }
 
     /// Returns the replay of the current exploration's scenario, if it has one.

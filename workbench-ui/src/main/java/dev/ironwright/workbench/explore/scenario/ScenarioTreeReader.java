@@ -37,9 +37,14 @@ public final class ScenarioTreeReader {
                                 .readTree());
     }
 
-    /// Adds the states that an answer has unlocked to a tree. Runs no model code.
-    public static void addUnlockedStates(OpenedScenario openedScenario, ExplorationTree tree) {
-        new ScenarioTreeReader(openedScenario, tree).addMainPath();
+    /// Adds the states that an answer has unlocked to a tree, and returns the scenario's visible
+    /// path. Keeps the current state, and runs no model code.
+    public static List<ExplorationNode> addUnlockedStates(
+            OpenedScenario openedScenario, ExplorationTree tree) {
+        var currentNode = tree.currentNode();
+        var mainPath = new ScenarioTreeReader(openedScenario, tree).addMainPath();
+        tree.moveTo(currentNode);
+        return mainPath;
     }
 
     private List<ExplorationNode> addMainPath() {
@@ -57,9 +62,7 @@ public final class ScenarioTreeReader {
         var mainPath = addMainPath();
         var previousPath = mainPath;
         var previousScenario = openedScenario.scenario();
-        for (int i = 0;
-                i < lines.size() && openedScenario.replayResult().firstUnsolvedQuestion().isEmpty();
-                i++) {
+        for (int i = 0; i < lines.size() && openedScenario.showsBranches(); i++) {
             var commonStateCount = sharedStateCount(lines.get(i));
             if (commonStateCount.isPresent()) {
                 previousScenario =
@@ -90,7 +93,7 @@ public final class ScenarioTreeReader {
         return tree;
     }
 
-    private static Optional<Integer> sharedStateCount(ScenarioLine line) {
+    static Optional<Integer> sharedStateCount(ScenarioLine line) {
         return InterventionDirectives.directiveOf(line)
                 .filter(it -> it.matches("branch \\d{1,9}"))
                 .map(it -> Integer.valueOf(it.substring("branch ".length())));

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes an exploration tree as a scenario. The current path is the scenario itself, and the rest
+/// Writes an exploration tree as a scenario. One path is the scenario itself, and the rest
 /// is in comments, which other commands and older versions ignore:
 ///
 /// | line | meaning |
@@ -40,16 +40,18 @@ public final class ScenarioTreeWriter {
     private final Map<ExplorationNode, List<ScenarioLine>> annotationsByNode = new HashMap<>();
 
     /// Copies what can change in the tree, so that [#buildScenario] can run in the background.
-    public ScenarioTreeWriter(ExplorationSession session) {
+    ///
+    /// @param mainPath the path to write as the scenario's own steps
+    public ScenarioTreeWriter(ExplorationSession session, List<ExplorationNode> mainPath) {
         this.session = session;
         var tree = session.tree();
-        var mainPathNodes = Set.copyOf(tree.activePath());
+        var mainPathNodes = Set.copyOf(mainPath);
         var mainPathLastOrder =
                 Comparator.<ExplorationNode, Boolean>comparing(mainPathNodes::contains);
         var unvisitedNodes =
                 new ArrayDeque<>(
                         tree.roots().reversed().stream().sorted(mainPathLastOrder).toList());
-        leafPaths.add(tree.activePath());
+        leafPaths.add(mainPath);
         boolean isSinglePath = true;
         while (!unvisitedNodes.isEmpty()) {
             var node = unvisitedNodes.removeLast();
@@ -106,7 +108,16 @@ public final class ScenarioTreeWriter {
         var lines = pathLines(leafPaths.getFirst(), 0);
         lines.addAll(hiddenLines);
         for (int i = 1; i < leafPaths.size(); i++) {
-            var previousPathNodes = Set.copyOf(leafPaths.get(i - 1));
+            // A branch is stored relative to the one before it, which may be a hidden one.
+            boolean followsHiddenBranch =
+                    i == 1
+                            && hiddenLines.stream()
+                                    .anyMatch(it ->
+                                            ScenarioTreeReader.sharedStateCount(it).isPresent());
+            var previousPathNodes =
+                    followsHiddenBranch
+                            ? Set.<ExplorationNode>of()
+                            : Set.copyOf(leafPaths.get(i - 1));
             int commonStateCount =
                     (int) leafPaths.get(i).stream().takeWhile(previousPathNodes::contains).count();
             lines.add(directiveLine("branch " + commonStateCount));
