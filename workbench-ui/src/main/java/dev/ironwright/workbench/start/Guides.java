@@ -84,8 +84,8 @@ final class Guides {
                             window -> !window.counterexamples().entriesProperty().get().isEmpty()),
                     Instruction.last(
                             "The leader cannot hear a majority, but its heartbeats keep the"
-                                + " followers from electing another. To try an election yourself,"
-                                + " click *Explore the stalled state* above the trace."));
+                                    + " followers from electing another. To try an election"
+                                    + " yourself, click *Timeout* on a follower."));
 
     static final List<Instruction> CHECK_AND_EXPORT =
             List.of(

@@ -65,7 +65,7 @@ public final class ComparisonView extends VBox {
                         divergenceLink,
                         Buttons.iconButton(Feather.X, "Close the comparison", comparison::clear));
         header.setAlignment(Pos.CENTER_LEFT);
-        header.getStyleClass().add("pane-head");
+        header.getStyleClass().addAll("pane-head", "diagram-head");
         getChildren().addAll(header, diagram, createRenamingLabel(comparison));
         comparison
                 .comparedTraceProperty()

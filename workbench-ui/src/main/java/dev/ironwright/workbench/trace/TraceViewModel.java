@@ -106,6 +106,7 @@ public final class TraceViewModel extends AbstractTraceSelection {
                     collapseRunsInComparison();
                 });
         showsCode.subscribe((_, _) -> showCode());
+        valueOrigins.originProperty().subscribe(_ -> showOrigin());
         searchQuery.subscribe(this::filterSteps);
     }
 
@@ -538,6 +539,15 @@ public final class TraceViewModel extends AbstractTraceSelection {
                 .ifPresentOrElse(
                         it -> codeViewModel.showStep(it, selectedStateIndex.get()),
                         codeViewModel::clear);
+        showOrigin();
+    }
+
+    private void showOrigin() {
+        valueOrigins
+                .originProperty()
+                .get()
+                .filter(it -> it.location().stateIndex() == selectedStateIndex.get())
+                .ifPresent(codeViewModel::showOrigin);
     }
 
     private void showDiagram(DisplayedTrace trace, SequenceDiagram diagram) {

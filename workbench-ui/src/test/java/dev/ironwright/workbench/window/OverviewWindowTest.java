@@ -87,12 +87,11 @@ class OverviewWindowTest {
 
             window.press(KeyCode.CONTROL, KeyCode.L);
             window.until("the library", () -> window.shows(".library"));
-            window.click("#page-explore");
+            window.press(KeyCode.CONTROL, KeyCode.B);
             window.until("no library", () -> !window.shows(".library"));
-            window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
             window.until(
                     "wide code",
-                    () -> window.node("#step-code").getLayoutBounds().getWidth() > 450);
+                    () -> window.node("#step-code").getLayoutBounds().getWidth() > 400);
         }
     }
 

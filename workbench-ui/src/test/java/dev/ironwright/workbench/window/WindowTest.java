@@ -95,6 +95,8 @@ class WindowTest {
             window.clickTab("Packets");
             window.screenshot("3c-network");
             window.clickTab("Actions");
+            Fx.run(() ->
+                    window.model().explore().actionList().filterTextProperty().set("has promised"));
             window.until("the reasons", () -> window.shows(".choice-list .list-cell:refused"));
             window.screenshot("3d-why-not");
             window.clickTab("State");

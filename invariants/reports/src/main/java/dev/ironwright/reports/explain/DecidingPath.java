@@ -12,12 +12,13 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Reduces a tree of evaluations to one execution of each loop body, lambda and repeated call.
 ///
 /// @param result what the recorded code returned; for a conjunction, its first false part
-record DecidingPath(Object result) {
+record DecidingPath(Object result, LoopChoice choice) {
     /// The methods that test all elements, and use those that pass.
     private static final Set<String> FILTERS = Set.of("filter", "count", "sources", "removeIf");
 
@@ -30,6 +31,12 @@ record DecidingPath(Object result) {
             var chosen = choose(executions);
             if (executions.size() > 1 && chosen.site.isFrame()) {
                 chosen.repetition = describe(chosen, executions);
+                chosen.iteration =
+                        Optional.of(
+                                new Explanation.Iteration(
+                                        chosen.site.key(),
+                                        executions.indexOf(chosen),
+                                        executions.size()));
             }
             prune(chosen);
             kept.add(chosen);
@@ -68,6 +75,10 @@ record DecidingPath(Object result) {
         var last = executions.getLast();
         if (executions.size() == 1 || !last.site.isFrame()) {
             return last;
+        }
+        var selected = choice.select(executions);
+        if (selected.isPresent()) {
+            return selected.get();
         }
         if (result instanceof Part) {
             for (var execution : executions) {

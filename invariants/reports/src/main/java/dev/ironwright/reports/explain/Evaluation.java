@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// One execution of a site. A method is a child of its caller, and a lambda of the frame that
@@ -34,6 +35,9 @@ final class Evaluation {
 
     /// Which of several executions this is, such as `iteration 2 of 3`; otherwise empty.
     String repetition = "";
+
+    /// The same as numbers; empty if there is only one execution.
+    Optional<Explanation.Iteration> iteration = Optional.empty();
 
     Evaluation(Site site, int id) {
         this.site = site;

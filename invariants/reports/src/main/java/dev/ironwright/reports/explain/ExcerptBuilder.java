@@ -193,9 +193,18 @@ final class ExcerptBuilder {
                                 ? method.file().text().indexOf('{', method.start())
                                 : frame.site.start());
         if (!variables.isEmpty()) {
-            notesByLine.put(line, new Note("", variables, false, frame.repetition, linksOf(frame)));
+            notesByLine.put(
+                    line,
+                    new Note(
+                            "",
+                            variables,
+                            false,
+                            frame.repetition,
+                            linksOf(frame),
+                            frame.iteration));
         } else if (!frame.repetition.isEmpty()) {
-            notesByLine.put(line, new Note("", frame.repetition, false, "", List.of()));
+            notesByLine.put(
+                    line, new Note("", frame.repetition, false, "", List.of(), frame.iteration));
         }
     }
 

@@ -64,28 +64,45 @@ public final class Explainer {
 
     /// Explains the step that leads to a state. Steps of the environment have no explanation.
     public Optional<Explanation> explainStep(Instance instance, Trace trace, int stateIndex) {
+        return explainStep(instance, trace, stateIndex, LoopChoice.NONE);
+    }
+
+    /// Explains a step with chosen iterations of its loops.
+    public Optional<Explanation> explainStep(
+            Instance instance, Trace trace, int stateIndex, LoopChoice choice) {
         if (trace.transitions().get(stateIndex - 1).step() instanceof Step.Environmental) {
             return Optional.empty();
         }
         return attempt(() ->
-                explain(CopiedCall.ofStep(probedModel().copy(), instance, trace, stateIndex)));
+                explain(
+                        CopiedCall.ofStep(probedModel().copy(), instance, trace, stateIndex),
+                        choice));
     }
 
     /// Explains why the end of a trace violates a safety claim, or reaches a goal. For a
     /// refinement or a history, it explains the value that the model passes to the checker.
     public Optional<Explanation> explainClaim(Instance instance, Trace trace, String claimName) {
+        return explainClaim(instance, trace, claimName, LoopChoice.NONE);
+    }
+
+    /// Explains a claim with chosen iterations of its loops.
+    public Optional<Explanation> explainClaim(
+            Instance instance, Trace trace, String claimName, LoopChoice choice) {
         if (instance.model().claim(claimName).filter(it -> !it.is(Temporal.class)).isEmpty()) {
             return Optional.empty();
         }
         return attempt(() ->
-                explain(CopiedCall.ofClaim(probedModel().copy(), instance, trace, claimName)));
+                explain(
+                        CopiedCall.ofClaim(probedModel().copy(), instance, trace, claimName),
+                        choice));
     }
 
-    private Optional<Explanation> explain(Optional<CopiedCall> call) throws Exception {
+    private Optional<Explanation> explain(Optional<CopiedCall> call, LoopChoice choice)
+            throws Exception {
         if (call.isEmpty()) {
             return Optional.empty();
         }
-        var run = probedModel().run(call.get(), changes);
+        var run = probedModel().run(call.get(), changes, choice);
         call.get().verify(run.result());
         var code = requests.compiled();
         var type = call.get().declaration();
@@ -143,8 +160,9 @@ public final class Explainer {
         }
 
         /// Runs one piece of the copy's code at a time.
-        synchronized ProbedCode.Run run(CopiedCall call, ChangedLines changes) {
-            return compiled.run(() -> new FlowTracker(call.inputs()).run(call.code()), changes);
+        synchronized ProbedCode.Run run(CopiedCall call, ChangedLines changes, LoopChoice choice) {
+            return compiled.run(
+                    () -> new FlowTracker(call.inputs()).run(call.code()), changes, choice);
         }
     }
 }

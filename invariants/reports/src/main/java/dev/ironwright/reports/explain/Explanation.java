@@ -5,6 +5,7 @@ import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.reports.flow.ValueLocation;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// The code that a step or a claim ran, with the path taken and the values of its conditions.
@@ -45,13 +46,39 @@ public record Explanation(List<Excerpt> excerpts) {
     /// @param text the name and the value, as the note contains them
     public record Link(String text, List<ValueLocation> origins) {}
 
+    /// One of several executions of a loop's body, a lambda or a method.
+    ///
+    /// @param loop identifies the repeated code
+    /// @param index counts from 0
+    public record Iteration(String loop, int index, int count) {
+
+        /// Returns an earlier or later iteration. The first one follows the last.
+        public Iteration plus(int offset) {
+            return new Iteration(loop, Math.floorMod(index + offset, count), count);
+        }
+    }
+
     /// The value of an expression, or the variables of a call or an iteration.
     ///
     /// @param expression empty if `value` names the variables itself
     /// @param detail the operands of a condition, or the number of an iteration; may be empty
     /// @param links the parts of the text that show values from the trace
     public record Note(
-            String expression, String value, boolean isCondition, String detail, List<Link> links) {
+            String expression,
+            String value,
+            boolean isCondition,
+            String detail,
+            List<Link> links,
+            Optional<Iteration> iteration) {
+
+        Note(
+                String expression,
+                String value,
+                boolean isCondition,
+                String detail,
+                List<Link> links) {
+            this(expression, value, isCondition, detail, links, Optional.empty());
+        }
 
         /// Returns the text that precedes the value.
         public String prefix() {

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -86,7 +87,13 @@ public final class ProbedCode {
     /// @param onPath receives a function that describes the path, without values
     public Object follow(
             Supplier<Object> code, ChangedLines changes, Consumer<Supplier<Explanation>> onPath) {
-        var run = record(code, Set.of(), changes, it -> makesDecision(it) || hasEffect(it));
+        var run =
+                record(
+                        code,
+                        _ -> false,
+                        changes,
+                        LoopChoice.NONE,
+                        it -> makesDecision(it) || hasEffect(it));
         onPath.accept(() ->
                 new Explanation(
                         run.calls().stream()
@@ -98,10 +105,14 @@ public final class ProbedCode {
 
     /// Runs code of the copy three times: to initialize its classes, to find the evaluations
     /// that decide the result, and to format only their values.
-    Run run(Supplier<Object> code, ChangedLines changes) {
+    Run run(Supplier<Object> code, ChangedLines changes, LoopChoice choice) {
         Function<Set<Integer>, Run> recorder =
-                ids -> record(code, ids, changes, ProbedCode::makesDecision);
+                ids -> record(code, ids::contains, changes, choice, ProbedCode::makesDecision);
         var _ = recorder.apply(Set.of());
+        if (!choice.origins().isEmpty()) {
+            // That choice depends on the values of every iteration.
+            return record(code, _ -> true, changes, choice, ProbedCode::makesDecision);
+        }
         var decidingIds = idsOf(recorder.apply(Set.of()));
         var run = recorder.apply(decidingIds);
         if (!idsOf(run).equals(decidingIds)) {
@@ -119,12 +130,13 @@ public final class ProbedCode {
 
     private Run record(
             Supplier<Object> code,
-            Set<Integer> idsToFormat,
+            IntPredicate isFormatted,
             ChangedLines changes,
+            LoopChoice choice,
             Predicate<Evaluation> isRelevant) {
-        var recording = new Recording(sites, idsToFormat);
+        var recording = new Recording(sites, isFormatted);
         var result = ScopedValue.where(ExplanationProbes.RECORDING, recording).call(code::get);
-        new DecidingPath(result).prune(recording.root());
+        new DecidingPath(result, choice).prune(recording.root());
         var calls = selectCalls(recording.root(), isRelevant);
         if (!changes.isEmpty()) {
             addChangedMethods(recording.root(), changes, calls);

@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.function.IntPredicate;
 
 /// Builds the tree of evaluations from the calls of the probes.
 
@@ -34,17 +34,17 @@ final class Recording {
             new Site(Site.Kind.BRANCH, new SourceFile("", ""), 0, 0, "", List.of());
 
     private final List<Site> sites;
-    private final Set<Integer> idsToFormat;
+    private final IntPredicate isFormatted;
     private final Evaluation root = new Evaluation(ROOT, 0);
     private final Deque<Evaluation> open = new ArrayDeque<>(List.of(root));
     private int evaluationCount;
     private int clock;
     private boolean isFormatting;
 
-    /// @param idsToFormat the evaluations whose values are needed
-    Recording(List<Site> sites, Set<Integer> idsToFormat) {
+    /// @param isFormatted selects the ids of the evaluations whose values are needed
+    Recording(List<Site> sites, IntPredicate isFormatted) {
         this.sites = sites;
-        this.idsToFormat = idsToFormat;
+        this.isFormatted = isFormatted;
     }
 
     Evaluation root() {
@@ -74,7 +74,7 @@ final class Recording {
         open.addLast(evaluation);
         for (int i = 0; i < variables.length; i++) {
             var name = evaluation.site.variables().get(i);
-            if (idsToFormat.contains(evaluation.id)) {
+            if (isFormatted.test(evaluation.id)) {
                 evaluation.origins.put(name, FlowTracker.originsOfParameter(variables[i]));
             }
             addValue(evaluation, name, variables[i]);
@@ -92,7 +92,7 @@ final class Recording {
     void end(Evaluation evaluation, @Nullable Object value) {
         end(evaluation);
         evaluation.order = ++clock;
-        if (idsToFormat.contains(evaluation.id)) {
+        if (isFormatted.test(evaluation.id)) {
             evaluation.origins.put(evaluation.site.label(), FlowTracker.originsOfArgument());
         }
         if (evaluation.site.isCondition() || evaluation.site.kind() == Site.Kind.PART) {
@@ -114,7 +114,7 @@ final class Recording {
 
     /// Formats the value at once, because it may be mutable.
     private void addValue(Evaluation evaluation, String name, @Nullable Object value) {
-        if (!idsToFormat.contains(evaluation.id)) {
+        if (!isFormatted.test(evaluation.id)) {
             return;
         }
         isFormatting = true;

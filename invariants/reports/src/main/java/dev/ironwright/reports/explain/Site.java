@@ -45,6 +45,11 @@ record Site(Kind kind, SourceFile file, int start, int end, String label, List<S
         return kind != Kind.METHOD && kind != Kind.OPERAND && kind != Kind.VALUE;
     }
 
+    /// Identifies this site among those of a model.
+    String key() {
+        return file.name() + ":" + start + ":" + kind;
+    }
+
     Span lineSpan() {
         return new Span(file, lineAt(start), lineAt(end - 1));
     }

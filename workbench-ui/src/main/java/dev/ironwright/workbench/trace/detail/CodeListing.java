@@ -27,6 +27,10 @@ final class CodeListing {
     private static final int HANGING_INDENT = 4;
     private static final String NOTE_MARK = "└ ";
     private static final String LINK_PREFIX = "link-";
+    private static final String PREVIOUS_STYLE = "previous-iteration";
+    private static final String NEXT_STYLE = "next-iteration";
+    private static final String PREVIOUS_TEXT = "previous";
+    private static final String NEXT_TEXT = "next";
     private static final String WRITER_STYLE = "value-writer";
     private static final String DECIDING_STYLE = "value-deciding";
 
@@ -46,7 +50,7 @@ final class CodeListing {
     /// @param styles the style classes of each character
     /// @param line the source line that the row shows or annotates
     /// @param isNumbered true for the first row of a source line
-    /// @param links the values of a note, to which the style classes refer by index
+    /// @param note the note that the row shows, to whose links the style classes refer by index
     record Row(
             String text,
             List<List<String>> styles,
@@ -54,9 +58,23 @@ final class CodeListing {
             SourceFile file,
             int line,
             boolean isNumbered,
-            List<Explanation.Link> links) {
+            Optional<Explanation.Note> note) {
+
+        Optional<Explanation.Iteration> iteration() {
+            return note.flatMap(Explanation.Note::iteration);
+        }
+
+        /// Returns the iteration to which a column leads, if it has such a link.
+        Optional<Explanation.Iteration> iterationAt(int column) {
+            var classes = column < styles.size() ? styles.get(column) : List.<String>of();
+            return iteration()
+                    .filter(_ -> classes.contains(NEXT_STYLE) || classes.contains(PREVIOUS_STYLE))
+                    .map(it -> it.plus(classes.contains(NEXT_STYLE) ? 1 : -1));
+        }
+
         /// Returns the value that a column shows, if it can be followed.
         Optional<Explanation.Link> linkAt(int column) {
+            var links = note.map(Explanation.Note::links).orElse(List.of());
             return IntStream.range(0, links.size())
                     .filter(i ->
                             column < styles.size() && styles.get(column).contains(LINK_PREFIX + i))
@@ -128,7 +146,7 @@ final class CodeListing {
                             row.file(),
                             row.line(),
                             row.isNumbered(),
-                            row.links());
+                            row.note());
                 });
     }
 
@@ -214,7 +232,7 @@ final class CodeListing {
                             file,
                             line.number(),
                             true,
-                            List.of()),
+                            Optional.empty()),
                     indent);
             for (var note : line.notes()) {
                 boolean isDeciding =
@@ -259,12 +277,17 @@ final class CodeListing {
                 file,
                 line,
                 false,
-                List.of());
+                Optional.empty());
     }
 
     private static Row noteRow(
             Explanation.Note note, boolean isDeciding, SourceFile file, int line) {
-        var text = NOTE_MARK + note.text();
+        var text =
+                NOTE_MARK
+                        + note.text()
+                        + (note.iteration().isPresent()
+                                ? " " + PREVIOUS_TEXT + " " + NEXT_TEXT
+                                : "");
         var styles = new ArrayList<>(Collections.nCopies(text.length(), List.of("value-note")));
         if (note.isCondition()) {
             int start = NOTE_MARK.length() + note.prefix().length();
@@ -285,7 +308,12 @@ final class CodeListing {
                 addStyle(styles.subList(matcher.start(), matcher.end()), LINK_PREFIX + i);
             }
         }
-        return new Row(text, styles, "note-line", file, line, false, note.links());
+        if (note.iteration().isPresent()) {
+            int next = text.length() - NEXT_TEXT.length();
+            addStyle(styles.subList(next - 1 - PREVIOUS_TEXT.length(), next - 1), PREVIOUS_STYLE);
+            addStyle(styles.subList(next, text.length()), NEXT_STYLE);
+        }
+        return new Row(text, styles, "note-line", file, line, false, Optional.of(note));
     }
 
     private static void addStyle(List<List<String>> styles, String styleClass) {
@@ -308,7 +336,7 @@ final class CodeListing {
                             row.file(),
                             row.line(),
                             row.isNumbered() && start == 0,
-                            row.links()));
+                            row.note()));
             start = end;
         }
     }

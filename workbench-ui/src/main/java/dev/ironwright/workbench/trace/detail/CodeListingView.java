@@ -29,6 +29,8 @@ import org.fxmisc.richtext.model.TwoDimensional;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Shows a [CodeListing] as selectable text, and wraps it again when the width changes.
 final class CodeListingView extends StackPane {
@@ -47,6 +49,11 @@ final class CodeListingView extends StackPane {
 
     private final boolean showsResult;
 
+    private final Consumer<Explanation.Iteration> onIteration;
+
+    /// The loop through which the user is stepping, which stays in view.
+    private Optional<String> steppedLoop = Optional.empty();
+
     private Explanation explanation = new Explanation(List.of());
     private ChangedLines changes = ChangedLines.NONE;
     private List<CodeListing.Row> rows = List.of();
@@ -54,8 +61,13 @@ final class CodeListingView extends StackPane {
 
     /// @param leadsToEditor whether lines open in the editor, by an [EditSourceEvent]
     /// @param showsResult whether the listing opens at the condition that decides a claim
-    CodeListingView(String title, boolean leadsToEditor, boolean showsResult) {
+    CodeListingView(
+            String title,
+            boolean leadsToEditor,
+            boolean showsResult,
+            Consumer<Explanation.Iteration> onIteration) {
         this.showsResult = showsResult;
+        this.onIteration = onIteration;
         showsEndOfPath = !leadsToEditor;
         getStyleClass().add("code-box");
         setMinSize(0, 0);
@@ -81,7 +93,8 @@ final class CodeListingView extends StackPane {
                 event -> {
                     if (leadsToEditor
                             && event.getButton() == MouseButton.PRIMARY
-                            && event.getClickCount() == 2) {
+                            && event.getClickCount() == 2
+                            && iterationAt(event).isEmpty()) {
                         editCaretLine();
                         codeArea.deselect();
                     }
@@ -107,18 +120,26 @@ final class CodeListingView extends StackPane {
     void show(Explanation newExplanation, ChangedLines newChanges) {
         changes = newChanges;
         explanation = newExplanation;
+        steppedLoop =
+                steppedLoop.filter(loop ->
+                        newExplanation.notes().stream()
+                                .anyMatch(it ->
+                                        it.iteration()
+                                                .filter(shown -> shown.loop().equals(loop))
+                                                .isPresent()));
         render();
     }
 
     void markStatement(List<SourceLine> statements) {
         markedStatements = statements;
+        steppedLoop = Optional.empty();
         render();
     }
 
     private void followClickedValue(MouseEvent event) {
         if (event.getButton() == MouseButton.PRIMARY
                 && event.isStillSincePress()
-                && event.getClickCount() == 1) {
+                && (event.getClickCount() == 1 || iterationAt(event).isPresent())) {
             codeArea.hit(event.getX(), event.getY())
                     .getCharacterIndex()
                     .ifPresent(
@@ -126,7 +147,24 @@ final class CodeListingView extends StackPane {
         }
     }
 
+    private Optional<Explanation.Iteration> iterationAt(MouseEvent event) {
+        var offset = codeArea.hit(event.getX(), event.getY()).getCharacterIndex();
+        return offset.isPresent() ? iterationAt(offset.getAsInt()) : Optional.empty();
+    }
+
+    private Optional<Explanation.Iteration> iterationAt(int offset) {
+        var position = codeArea.offsetToPosition(offset, TwoDimensional.Bias.Forward);
+        return position.getMajor() < rows.size()
+                ? rows.get(position.getMajor()).iterationAt(position.getMinor())
+                : Optional.empty();
+    }
+
     private void follow(int offset, Point2D screenPosition) {
+        iterationAt(offset)
+                .ifPresent(it -> {
+                    steppedLoop = Optional.of(it.loop());
+                    onIteration.accept(it);
+                });
         var position = codeArea.offsetToPosition(offset, TwoDimensional.Bias.Forward);
         if (position.getMajor() < rows.size()) {
             rows.get(position.getMajor())
@@ -166,6 +204,18 @@ final class CodeListingView extends StackPane {
     }
 
     private void scrollToPath() {
+        int loopRow =
+                Iterables.indexOf(
+                        rows,
+                        row ->
+                                steppedLoop.isPresent()
+                                        && row.iteration()
+                                                .map(Explanation.Iteration::loop)
+                                                .equals(steppedLoop));
+        if (loopRow >= 0) {
+            codeArea.showParagraphAtTop(Math.max(0, loopRow - 1));
+            return;
+        }
         int visibleRows = (int) (getHeight() / ROW_HEIGHT);
         int first = CodeListing.firstRowToShow(rows, visibleRows, showsEndOfPath);
         int deciding = showsResult ? Iterables.indexOf(rows, CodeListing.Row::isDeciding) : -1;

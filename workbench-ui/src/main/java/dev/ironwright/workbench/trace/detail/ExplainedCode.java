@@ -1,6 +1,7 @@
 package dev.ironwright.workbench.trace.detail;
 
 import dev.ironwright.reports.explain.Explanation;
+import dev.ironwright.reports.explain.LoopChoice;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// A code location that gains its explanation in the background, while it is visible. At most
 /// one explanation is computed at a time, so holding down an arrow key builds up no backlog.
@@ -18,6 +20,8 @@ final class ExplainedCode {
     private final Runnable onFinished;
     private final ReadOnlyObjectWrapper<StepCodeLocation> location;
     private Threads.@Nullable Task<Optional<Explanation>> pending;
+    private Optional<Function<LoopChoice, Optional<Explanation>>> explainer = Optional.empty();
+    private LoopChoice choice = LoopChoice.NONE;
     private boolean isVisible = true;
     private boolean isRunning;
 
@@ -34,13 +38,27 @@ final class ExplainedCode {
 
     void show(StepCodeLocation plainLocation) {
         pending = null;
+        explainer = Optional.empty();
         location.set(plainLocation);
     }
 
     /// Requests the explanation of the code that is shown.
-    void explain(Threads.Task<Optional<Explanation>> task) {
-        pending = task;
-        startPending();
+    void explain(Function<LoopChoice, Optional<Explanation>> task) {
+        explainer = Optional.of(task);
+        choose(LoopChoice.NONE);
+    }
+
+    /// Explains the same code again, with other iterations of its loops.
+    void choose(LoopChoice newChoice) {
+        choice = newChoice;
+        explainer.ifPresent(it -> {
+            pending = () -> it.apply(newChoice);
+            startPending();
+        });
+    }
+
+    void showIteration(Explanation.Iteration iteration) {
+        choose(choice.with(iteration));
     }
 
     boolean isRunning() {
@@ -67,7 +85,9 @@ final class ExplainedCode {
                 explanation -> {
                     isRunning = false;
                     if (task.equals(pending)) {
-                        show(new StepCodeLocation.Available(name, span, explanation, changes));
+                        pending = null;
+                        location.set(
+                                new StepCodeLocation.Available(name, span, explanation, changes));
                     }
                     startPending();
                     onFinished.run();

@@ -124,7 +124,7 @@ final class GeneratedStepCode {
                         : Optional.empty());
         if (generated != null) {
             selection.ifPresent(it ->
-                    code.explain(() ->
+                    code.explain(_ ->
                             generated.followStep(
                                     it.instance(), it.before(), it.transition(), marked)));
         }

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.trace.detail;
 
+import dev.ironwright.reports.explain.Explanation;
 import dev.ironwright.reports.flow.SourceLine;
 import dev.ironwright.workbench.code.EditSourceEvent;
 import dev.ironwright.workbench.controls.Buttons;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.feather.Feather;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 /// Shows the code of a step or a claim, with the path taken and its values if they are known.
 public final class StepCodeView extends VBox {
@@ -32,6 +34,7 @@ public final class StepCodeView extends VBox {
     private final Button editLink = Buttons.linkButton("Edit", this::editFirstLine);
     private boolean leadsToEditor;
     private boolean showsClaim;
+    private Consumer<Explanation.Iteration> onIteration = _ -> {};
 
     /// Created on first use, because creating an editor would slow down startup.
     private @Nullable CodeListingView editor;
@@ -84,12 +87,15 @@ public final class StepCodeView extends VBox {
                                 origin.map(ValueOriginViewModel.Origin::statements)
                                         .orElse(List.of())));
         view.setId("step-code");
+        view.onIteration = code::showStepIteration;
         view.leadsToEditor = true;
         return view;
     }
 
-    static StepCodeView ofClaim(ObservableValue<StepCodeLocation> codeLocation) {
-        var view = new StepCodeView("Claim in the last state", codeLocation, 100);
+    static StepCodeView ofClaim(StepCodeViewModel code) {
+        var view =
+                new StepCodeView("Claim in the last state", code.claimCodeLocationProperty(), 100);
+        view.onIteration = code::showClaimIteration;
         view.setId("claim-code");
         view.showsClaim = true;
         view.editLink.setId("edit-claim");
@@ -143,7 +149,7 @@ public final class StepCodeView extends VBox {
 
     private void showListing(StepCodeLocation.Available code) {
         if (editor == null) {
-            editor = new CodeListingView(title, leadsToEditor, showsClaim);
+            editor = new CodeListingView(title, leadsToEditor, showsClaim, onIteration);
             editor.markStatement(markedStatements);
             bodyPane.getChildren().addFirst(editor);
         }

@@ -4,11 +4,14 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.operations.code.GeneratedImplementation.MethodStatus;
 import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.reports.explain.ChangedLines;
 import dev.ironwright.reports.explain.Explainer;
+import dev.ironwright.reports.explain.Explanation;
+import dev.ironwright.reports.explain.LoopChoice;
 import dev.ironwright.reports.explain.MissingFairness;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackendServices;
@@ -156,8 +159,8 @@ public final class StepCodeViewModel {
         var modelExplainer = selectModel(model.loadedModel());
         stepCode.show(locateInModel(model.loadedModel(), transition.map(Trace.Transition::step)));
         transition.ifPresent(_ ->
-                stepCode.explain(
-                        () -> modelExplainer.explainStep(model.instance(), trace, stateIndex)));
+                stepCode.explain(choice ->
+                        modelExplainer.explainStep(model.instance(), trace, stateIndex, choice)));
         scheduleGeneration();
         generatedCode.select(
                 transition.map(it ->
@@ -175,6 +178,22 @@ public final class StepCodeViewModel {
         }
     }
 
+    /// Shows the iterations of the step's loops that produced a followed value.
+    public void showOrigin(ValueOriginViewModel.Origin origin) {
+        stepCode.choose(
+                LoopChoice.ofValue(
+                        origin.statements(),
+                        Values.map(origin.origins(), ValueOriginViewModel.Written::location)));
+    }
+
+    void showStepIteration(Explanation.Iteration iteration) {
+        stepCode.showIteration(iteration);
+    }
+
+    void showClaimIteration(Explanation.Iteration iteration) {
+        claimCode.showIteration(iteration);
+    }
+
     /// Shows the claim that a trace is about, with its values at the end of the trace.
     public void showClaim(DisplayedTrace shown) {
         clearClaim();
@@ -187,8 +206,9 @@ public final class StepCodeViewModel {
                 .ifPresent(claim -> {
                     claimCode.show(
                             codeLocation(claim.name(), loaded.sources().locate(claim.record())));
-                    claimCode.explain(() ->
-                            modelExplainer.explainClaim(instance, shown.trace(), claim.name()));
+                    claimCode.explain(choice ->
+                            modelExplainer.explainClaim(
+                                    instance, shown.trace(), claim.name(), choice));
                 });
         if (shown.outcome() == DisplayedTrace.TraceOutcome.LIVENESS_VIOLATED) {
             shown.loopStartIndex()

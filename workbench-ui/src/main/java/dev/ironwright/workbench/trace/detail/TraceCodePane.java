@@ -37,7 +37,7 @@ public final class TraceCodePane extends VBox {
                 .selectedProperty()
                 .bindBidirectional(viewModel.showsGeneratedCodeProperty());
         stepView = StepCodeView.ofModel(viewModel, origins);
-        claimView = StepCodeView.ofClaim(viewModel.claimCodeLocationProperty());
+        claimView = StepCodeView.ofClaim(viewModel);
         generatedView =
                 new StepCodeView(
                         "Generated code",
@@ -48,6 +48,7 @@ public final class TraceCodePane extends VBox {
         generatedView.setId("generated-code");
         generatedView.addToHeader(createStatusLabel());
         generatedButton.setId("show-generated-code");
+        generatedButton.setMinWidth(USE_PREF_SIZE);
         generatedButton.getStyleClass().addAll(Styles.FLAT, "heading", "diagram-choice");
         stepView.addToHeader(generatedButton);
         failureLabel.setId("no-generated-code");
