@@ -37,7 +37,7 @@ class LivenessGuideTest {
         assertProof(blocks.get(0), 16, "Work");
 
         var fair = blocks.get(0).replace("Fair(Work.class)", "Fair(Forward.class)");
-        assertProof(fair, 78, "the system may stop short of the goal");
+        assertProof(fair, 78, "the system may stop short of the conclusion");
         assertTrue(Run.of("liveness", file.toString()).verdict().startsWith("Holds"));
 
         var withLemma = fair.replace("record ProbeReturns", blocks.get(1) + "record ProbeReturns");

@@ -346,7 +346,10 @@ final class LivenessRun {
                             .formatted(uncertain.getFirst()));
         }
         return new ProofFindings.LivenessFailure(
-                type.name(), "the system may stop short of the goal", advice.toString(), state);
+                type.name(),
+                "the system may stop short of the conclusion",
+                advice.toString(),
+                state);
     }
 
     private List<ModelSizes.SizedInstance> suspectSizes(

@@ -14,7 +14,7 @@ import java.util.List;
 /// condition it satisfies.
 final class ProofChainRanker implements FixedTuple.Asked {
 
-    /// The rank of a state that satisfies neither a link nor the goal.
+    /// The rank of a state that satisfies neither a link nor the conclusion.
     static final int OUTSIDE_CHAIN = -1;
 
     private @Nullable List<LinkSignature> expectedLinkSignatures;

@@ -107,7 +107,7 @@ final class ProofLinkChecker {
         if (targetRank == ProofChainRanker.OUTSIDE_CHAIN) {
             addFlaw(
                     FlawKind.GAP,
-                    "a step leads to a state that satisfies neither a link nor the goal",
+                    "a step leads to a state that satisfies neither a link nor the conclusion",
                     edge);
         } else if (targetRank < linkIndex) {
             addFlaw(

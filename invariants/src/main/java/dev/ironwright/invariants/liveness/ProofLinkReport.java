@@ -37,7 +37,7 @@ public record ProofLinkReport(
     public enum FlawKind {
         /// A step leads back to an earlier link.
         BACK,
-        /// A step leads to a state that satisfies neither a link nor the goal.
+        /// A step leads to a state that satisfies neither a link nor the conclusion.
         GAP,
         /// The helpful step does not advance to a later link.
         NO_HELP,

@@ -96,8 +96,8 @@ record ChainProof(Queries queries, SymbolicFairness fairness, List<String> examp
                         : List.of(
                                 new Remark(
                                         Remark.Kind.CONDITIONAL,
-                                        "the goal follows once a link holds, but an execution may"
-                                                + " start outside the chain and never enter it.")));
+                                        "the conclusion follows once a link holds, but an execution"
+                                            + " may start outside the chain and never enter it.")));
     }
 
     private Optional<LivenessResult> firstOpen(Map<String, Term> violations, String advice) {

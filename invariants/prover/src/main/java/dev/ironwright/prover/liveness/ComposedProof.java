@@ -32,7 +32,8 @@ import java.util.Optional;
 /// single state. That is the meaning of [Settles]. The trigger of a [LeadsTo] must also last until
 /// then. For a [Recurs] claim, it shows only that the goal is not false throughout a suffix.
 final class ComposedProof {
-    private static final String ADD_STEP = "name the step that reaches the goal with @Helpful";
+    private static final String ADD_STEP =
+            "name the step that reaches the conclusion with @Helpful";
 
     private final Queries queries;
     private final SymbolicFairness fairness;

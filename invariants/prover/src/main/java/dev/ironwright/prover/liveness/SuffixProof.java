@@ -214,7 +214,7 @@ final class SuffixProof {
                     List.of(),
                     Effort.QUICK,
                     () -> anyStart(holds.andThen(Terms::not)))) {
-                var text = "Until the goal, " + guess.text;
+                var text = "Until the conclusion, " + guess.text;
                 candidates.put(new Fact(Fact.Kind.STABLE, text, holds.apply(state), holds), holds);
             }
         }
@@ -373,10 +373,10 @@ final class SuffixProof {
                         and(isPending(), not(anyIsEnabled)));
         if (suffix.steps().isEmpty()) {
             return new LivenessResult.Open(
-                    "the system may stop short of the goal",
+                    "the system may stop short of the conclusion",
                     mayBeFalse()
-                            + "a lemma is missing: state why a fair step is enabled while the goal"
-                            + " is pending."
+                            + "a lemma is missing: state why a fair step is enabled while the"
+                            + " conclusion is pending."
                             + (system.evaluator().tracksCopies() ? MAY_REORDER : ""),
                     stop,
                     true);
