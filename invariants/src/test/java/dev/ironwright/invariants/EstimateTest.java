@@ -241,7 +241,7 @@ class EstimateTest {
         assertEquals(Double.POSITIVE_INFINITY, report.remarks().forecast().get().states());
     }
 
-    /// Counts without a guard. One step outlasts the first timeout of the detection.
+    /// Counts without a guard. One step takes a second.
     static final class SlowCounter implements Protocol<SlowCounter.NoBounds> {
         record NoBounds() {}
 
@@ -270,6 +270,15 @@ class EstimateTest {
         var plan = Plan.DEFAULT.withMaxStates(20);
         var report = Checker.check(slow, plan, new Control(), Progress.Listener.SILENT);
         assertEquals(List.of("Counter.count"), report.remarks().forecast().orElseThrow().growing());
+    }
+
+    @Test
+    void unboundedFieldIsNamedHoweverEarlyTheSearchIsStopped() {
+        var free = Model.of(Tally.class).within(Map.of(), Optional.empty());
+        var control = new Control();
+        control.stop();
+        var report = Checker.check(free, Plan.DEFAULT, control, Progress.Listener.SILENT);
+        assertEquals(List.of("Worker.sent"), report.remarks().forecast().orElseThrow().growing());
     }
 
     @Test

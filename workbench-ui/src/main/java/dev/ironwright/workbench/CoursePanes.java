@@ -101,7 +101,7 @@ record CoursePanes(WorkbenchViewModel workbench, WorkbenchCommands commands, Fil
             fileCommands.add(
                     new Command(
                             "Open your model",
-                            Feather.FILE_PLUS,
+                            Feather.FILE,
                             List.of(),
                             () -> workbench.course().importOwnModel(lab, choosers)));
         }
@@ -110,7 +110,7 @@ record CoursePanes(WorkbenchViewModel workbench, WorkbenchCommands commands, Fil
                     LabOpener.isJavaFile(file)
                             ? new Command(
                                     "Edit " + file.getFileName(),
-                                    Feather.EDIT_3,
+                                    Feather.EDIT_2,
                                     List.of(),
                                     () -> openFile(lab, file))
                             : new Command(

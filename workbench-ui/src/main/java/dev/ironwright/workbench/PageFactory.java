@@ -3,6 +3,7 @@ package dev.ironwright.workbench;
 import atlantafx.base.theme.Styles;
 
 import dev.ironwright.diagrams.ExportableContent;
+import dev.ironwright.workbench.actions.HostCounts;
 import dev.ironwright.workbench.bounds.BoundsView;
 import dev.ironwright.workbench.claims.ClaimCommands;
 import dev.ironwright.workbench.claims.ClaimsPage;
@@ -70,7 +71,8 @@ record PageFactory(
                 commands.fileCommands().saveTrace(),
                 commands.fileCommands().compareWithStoredTrace(),
                 commands.modelCommands().reduceTrace(),
-                commands.viewCommands().togglePresentation());
+                commands.viewCommands().togglePresentation(),
+                new HostCounts(viewModel, viewModel.manualExploration())::choices);
     }
 
     private ExploreContext.Views exploreViews() {
@@ -87,8 +89,7 @@ record PageFactory(
     }
 
     SearchView createSearchPage() {
-        var tabs =
-                SearchTabs.createAnalysisTabs(viewModel, commands, sourceView, this::saveDrawing);
+        var tabs = SearchTabs.createAnalysisTabs(viewModel, commands, sourceView);
         var page = new SearchView(viewModel.searchRun(), appearance.palette(), tabs);
         viewModel
                 .analyses()
@@ -204,7 +205,7 @@ record PageFactory(
     }
 
     private Button runButton() {
-        var button = commands.runCommands().startSearch().createButton();
+        var button = commands.runCommands().check().createButton();
         button.getStyleClass().add(Styles.ACCENT);
         button.setId("run");
         return button;
@@ -238,7 +239,7 @@ record PageFactory(
             return new ClaimsPage(
                     viewModel.claims(),
                     pageCommands,
-                    commands.runCommands().checkAllClaims(),
+                    commands.runCommands().check(),
                     commands.runCommands().checkSelectedClaim());
         }
     }

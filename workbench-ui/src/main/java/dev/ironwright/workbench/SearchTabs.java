@@ -1,8 +1,6 @@
 package dev.ironwright.workbench;
 
-import dev.ironwright.diagrams.ExportableContent;
 import dev.ironwright.workbench.commands.WorkbenchCommands;
-import dev.ironwright.workbench.machine.StateMachineView;
 import dev.ironwright.workbench.sampling.AnalysisTabs;
 import dev.ironwright.workbench.session.WorkbenchViewModel;
 import dev.ironwright.workbench.source.SourceView;
@@ -10,18 +8,13 @@ import dev.ironwright.workbench.state.Page;
 
 import javafx.scene.control.Tab;
 
-import java.util.function.Consumer;
-
 /// Connects the analysis tabs, such as size estimation and simulation, to their commands.
 final class SearchTabs {
 
     private SearchTabs() {}
 
     static Tab[] createAnalysisTabs(
-            WorkbenchViewModel workbench,
-            WorkbenchCommands commands,
-            SourceView sourceView,
-            Consumer<ExportableContent<?>> drawingSaver) {
+            WorkbenchViewModel workbench, WorkbenchCommands commands, SourceView sourceView) {
         var analyses = workbench.analyses();
         return new Tab[] {
             AnalysisTabs.createEstimationTab(
@@ -33,7 +26,6 @@ final class SearchTabs {
                     analyses.simulationForm(),
                     commands.runCommands().simulate(),
                     workbench::openTrace),
-            stateMachineTab(workbench, drawingSaver),
             AnalysisTabs.createMutationTab(
                     analyses,
                     commands.modelCommands().runMutationTesting(),
@@ -50,16 +42,5 @@ final class SearchTabs {
                 workbench.analyses().traceReduction(),
                 commands.modelCommands().reduceTrace(),
                 workbench::openTrace);
-    }
-
-    private static Tab stateMachineTab(
-            WorkbenchViewModel workbench, Consumer<ExportableContent<?>> drawingSaver) {
-        var tab = new Tab("State machine");
-        tab.setContent(
-                new StateMachineView(
-                        workbench.diagrams().machineViewModel(),
-                        drawingSaver,
-                        tab.selectedProperty()));
-        return tab;
     }
 }

@@ -59,6 +59,7 @@ public final class Workbench implements ViewCommands.WindowActions {
 
     private static final double LIBRARY_WIDTH = 260;
     private static final double MIN_WIDTH_FOR_LIBRARY = 1600;
+    private static final double MIN_WIDTH_FOR_BROWSING = 960;
     private static final Duration POLL_INTERVAL = Duration.seconds(1);
 
     private final WorkbenchViewModel viewModel;
@@ -129,6 +130,10 @@ public final class Workbench implements ViewCommands.WindowActions {
         viewModel
                 .source()
                 .saveLocationProperty()
+                .subscribe((_, _) -> autoHideLibrary(viewModel.pageProperty().get()));
+        mainSplitPane
+                .widthProperty()
+                .map(_ -> isTooNarrowForLibrary())
                 .subscribe((_, _) -> autoHideLibrary(viewModel.pageProperty().get()));
         viewModel.library().loadProtocols();
     }
@@ -292,15 +297,23 @@ public final class Workbench implements ViewCommands.WindowActions {
                 page == Page.START
                         || page == Page.MODEL
                                 && viewModel.source().saveLocationProperty().get().isEmpty();
-        if (!isBrowsing
-                && page != Page.SEARCH
-                && isLibraryVisible
-                && mainSplitPane.getWidth() < MIN_WIDTH_FOR_LIBRARY) {
+        boolean needsWidth =
+                !isBrowsing
+                        && page != Page.SEARCH
+                        && mainSplitPane.getWidth() < MIN_WIDTH_FOR_LIBRARY;
+        if (isTooNarrowForLibrary()) {
+            hideLibraryUntilBrowsing();
+        } else if (needsWidth && isLibraryVisible) {
             isLibraryAutoHidden = true;
             toggleLibrary();
         } else if (isBrowsing && isLibraryAutoHidden && !isLibraryVisible) {
             toggleLibrary();
         }
+    }
+
+    private boolean isTooNarrowForLibrary() {
+        // The width is zero before the first layout.
+        return mainSplitPane.getWidth() > 0 && mainSplitPane.getWidth() < MIN_WIDTH_FOR_BROWSING;
     }
 
     @Override
@@ -352,7 +365,12 @@ public final class Workbench implements ViewCommands.WindowActions {
                 });
         VBox.setVgrow(pageStack, Priority.ALWAYS);
 
-        var centerPane = new VBox(createBanner(), pageStack, createGuideBar(guide));
+        var centerPane =
+                new VBox(
+                        createBanner(),
+                        new UnboundedFieldBar(viewModel, sourceView),
+                        pageStack,
+                        createGuideBar(guide));
         centerPane.getStyleClass().add("middle");
         return centerPane;
     }

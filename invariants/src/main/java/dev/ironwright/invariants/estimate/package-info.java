@@ -1,5 +1,5 @@
 /// Diagnoses state-space explosion: measures how much each field contributes to the state
-/// count, and detects fields that grow without bound.
+/// count, and detects the numbers and sizes within fields that grow without bound.
 ///
 /// A state's hash is a sum, so `StateCountFactors` can count the states without each field
 /// during one search. `UnboundedFieldDetector` follows one execution that prefers growth. Both

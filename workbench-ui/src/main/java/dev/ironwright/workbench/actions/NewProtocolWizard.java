@@ -13,11 +13,14 @@ import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.state.WindowState;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+
+import javax.lang.model.SourceVersion;
 
 /// Creates a protocol project from a template and opens it.
 final class NewProtocolWizard {
@@ -39,9 +42,9 @@ final class NewProtocolWizard {
                 .showDialog(
                         new Confirmation(
                                 "Choose a template for the new protocol",
-                                "The templates cover message passing, shared"
-                                        + " variables and majority consensus. Each contains a"
-                                        + " small passing model, a seeded bug and a test.",
+                                "The templates cover message passing, shared variables and majority"
+                                    + " consensus. Each contains a small passing model, a seeded"
+                                    + " bug and a test. An empty file has only a skeleton.",
                                 List.of(
                                         templateButton("Messages", Template.MESSAGES),
                                         templateButton("Shared variables", Template.SHARED),
@@ -68,13 +71,21 @@ final class NewProtocolWizard {
         return ProjectName.of(String.valueOf(folder.getFileName()));
     }
 
-    /// Creates a folder with one empty file, or only the file if the path names a Java file.
+    /// Creates a folder with a model's skeleton, or only the file if the path names a Java file.
     private void writeEmptyFile(Path path) {
         var file =
                 FileNames.hasExtension(path.toString(), ".java")
                         ? path
                         : path.resolve(nameOf(path).className() + ".java");
-        writeAndOpen(Map.of(file, new byte[0]), file, () -> {});
+        var stem = String.valueOf(file.getFileName()).replaceFirst("\\.\\w+$", "");
+        var className =
+                SourceVersion.isName(stem) && !stem.contains(".")
+                        ? stem
+                        : ProjectName.of(stem).className();
+        writeAndOpen(
+                Map.of(file, ModelSkeleton.of(className).getBytes(StandardCharsets.UTF_8)),
+                file,
+                () -> {});
     }
 
     private void writeProject(Path folder, Template template) {

@@ -2,6 +2,7 @@ package dev.ironwright.workbench.claims;
 
 import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.workbench.run.ControlWording;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 

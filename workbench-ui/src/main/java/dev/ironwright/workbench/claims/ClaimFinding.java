@@ -6,6 +6,7 @@ import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.operations.status.SearchedClaim;
 import dev.ironwright.reports.TextFormat;
 import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.run.ControlWording;
 
 import java.util.ArrayList;
 import java.util.List;

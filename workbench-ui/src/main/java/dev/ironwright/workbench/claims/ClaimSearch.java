@@ -4,6 +4,7 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.reports.TextFormat;
 import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.run.LongSearch;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
@@ -21,6 +22,8 @@ final class ClaimSearch {
     private final BackgroundJob<Progress.Snapshot> job;
     private final ReadOnlyStringWrapper progressText = new ReadOnlyStringWrapper("");
 
+    private final LongSearch longSearch = new LongSearch();
+
     ClaimSearch(BackendServices.CheckService checkService, Threads threads) {
         this.checkService = checkService;
         job = new BackgroundJob<>(threads);
@@ -31,15 +34,20 @@ final class ClaimSearch {
         return progressText.getReadOnlyProperty();
     }
 
+    LongSearch longSearch() {
+        return longSearch;
+    }
+
     /// Starts a search. The previous one must have ended.
     void start(
             ConfiguredModel subject,
             Consumer<SearchEvidence> onDone,
             Consumer<Throwable> onFailure) {
         progressText.set("");
+        longSearch.reset();
         job.start(
                 (control, progressSink) -> runSearch(subject, control, progressSink),
-                this::showProgress,
+                snapshot -> showProgress(subject, snapshot),
                 onDone,
                 onFailure);
     }
@@ -61,7 +69,8 @@ final class ClaimSearch {
                 subject, livenessReport, Duration.ofNanos(System.nanoTime() - startNanos));
     }
 
-    private void showProgress(Progress.Snapshot snapshot) {
+    private void showProgress(ConfiguredModel subject, Progress.Snapshot snapshot) {
+        longSearch.onProgress(subject, snapshot);
         progressText.set(TextFormat.formatCount(snapshot.census().distinct()) + " states");
     }
 }

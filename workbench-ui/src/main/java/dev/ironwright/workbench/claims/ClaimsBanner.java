@@ -187,7 +187,7 @@ public record ClaimsBanner(ClaimsPageViewModel claimsPage, ObservableValue<Strin
         return new Banner(
                 Severity.NEUTRAL,
                 "%s has %s".formatted(modelName.getValue(), pluralize(rows.size(), "claim")),
-                "Press Shift+F7 to check all claims, or F7 to check the selected one.",
+                "Press F5 to check all claims, or F7 to check only the highlighted one.",
                 "");
     }
 

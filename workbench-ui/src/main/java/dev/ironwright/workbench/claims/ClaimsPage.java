@@ -29,7 +29,7 @@ public final class ClaimsPage extends StackPane {
         getStyleClass().add("claims-page");
         var placeholder =
                 new PlaceholderPane(
-                        Feather.CHECK_SQUARE,
+                        Feather.SHIELD,
                         "No claims to check",
                         "Open a model to list its invariants, refinements, goals and liveness"
                                 + " properties.");

@@ -11,6 +11,7 @@ import dev.ironwright.prover.ProofRequest;
 import dev.ironwright.workbench.bounds.SearchFormViewModel;
 import dev.ironwright.workbench.results.store.ResultStore;
 import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.run.LongSearch;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.Threads;
 
@@ -133,6 +134,10 @@ public final class ClaimsPageViewModel {
     /// True while claims are checked.
     public BooleanBinding isBusy() {
         return isBusy;
+    }
+
+    public LongSearch longSearch() {
+        return claimSearch.longSearch();
     }
 
     public ProofViewModel proof() {

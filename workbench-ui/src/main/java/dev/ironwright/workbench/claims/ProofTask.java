@@ -14,6 +14,7 @@ import dev.ironwright.prover.ProofOutcome;
 import dev.ironwright.prover.ProofRequest;
 import dev.ironwright.reports.ClaimKind;
 import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.run.ControlWording;
 
 import java.time.Duration;
 import java.util.List;

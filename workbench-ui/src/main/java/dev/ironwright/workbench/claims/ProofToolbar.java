@@ -47,7 +47,7 @@ final class ProofToolbar extends VBox {
         getStyleClass().add("proof-toolbar");
         var checkButton = checkAll.createButton();
         checkButton.setId("check-claims");
-        checkButton.setText("Check");
+
         var proveButton = createProveButton();
         var optionsPane = createOptions();
         var verification =
@@ -106,11 +106,13 @@ final class ProofToolbar extends VBox {
     private MenuButton createMenu(Command checkSelected) {
         var checkItem = checkSelected.createMenuItem();
         checkItem.setAccelerator(null); // The menu bar has installed the shortcut.
+        checkItem.setText(
+                "%s (%s)".formatted(checkSelected.name(), checkSelected.shortcuts().getFirst()));
         var menu = new MenuButton("More", null, checkItem);
         menu.setId("more-verification");
         menu.getItems()
                 .addAll(
-                        methodItem(ProofMethod.CHECK_INDUCTION, Feather.REPEAT),
+                        methodItem(ProofMethod.CHECK_INDUCTION, Feather.TRENDING_UP),
                         methodItem(ProofMethod.INFER_LEMMAS, Feather.ZAP),
                         new SeparatorMenuItem(),
                         methodItem(ProofMethod.INFER_AND_PROVE, Feather.ZAP));

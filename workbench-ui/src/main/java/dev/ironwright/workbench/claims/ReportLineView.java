@@ -56,7 +56,7 @@ public final class ReportLineView extends HBox {
             case BAD ->
                     getChildren()
                             .addAll(
-                                    wrapIcon(Icons.of(Feather.X, "icon-bad")),
+                                    wrapIcon(Icons.of(Feather.X_CIRCLE, "icon-bad")),
                                     createLabel(line, "why-text"));
             case CAUTION ->
                     getChildren()
@@ -112,7 +112,12 @@ public final class ReportLineView extends HBox {
     }
 
     private static Label createLabel(ReportLine line, String styleClass) {
-        var label = new Label(line.text());
+        // Reports and comments mark code as Markdown does, which a label cannot render.
+        var label =
+                new Label(
+                        line.style() == ReportLine.Style.CODE
+                                ? line.text()
+                                : line.text().replaceAll("`([^`]+)`", "$1"));
         label.getStyleClass().add(styleClass);
         label.setWrapText(true);
         label.setMinHeight(USE_PREF_SIZE);

@@ -46,7 +46,7 @@ final class ServerCard extends VBox {
         nameButton.getStyleClass().addAll(Styles.FLAT, "server-name");
         startStopButton =
                 Buttons.labelledButton(
-                        Feather.SQUARE, "Stop", "Kill or restart this server", () -> {});
+                        Feather.POWER, "Stop", "Kill or restart this server", () -> {});
         startStopButton.setId("toggle-" + server.name());
         startStopButton.setOnAction(_ -> {
             startStopButton.setDisable(true);
@@ -105,6 +105,6 @@ final class ServerCard extends VBox {
         startStopButton.setText(newStatus.isRunning() ? "Stop" : "Start");
         startStopButton.setAccessibleText(startStopButton.getText() + " " + newStatus.name());
         ((FontIcon) startStopButton.getGraphic())
-                .setIconCode(newStatus.isRunning() ? Feather.SQUARE : Feather.PLAY);
+                .setIconCode(newStatus.isRunning() ? Feather.POWER : Feather.PLAY);
     }
 }

@@ -26,7 +26,7 @@ record CodeCommands(WorkbenchViewModel workbench, SourceView sourceView) {
     Command newFile() {
         return new Command(
                 "New file…",
-                Feather.FILE,
+                Feather.FILE_PLUS,
                 List.of(Shortcut.NEW_FILE.keys()),
                 sourceView.isEditable(),
                 () -> {
@@ -41,12 +41,12 @@ record CodeCommands(WorkbenchViewModel workbench, SourceView sourceView) {
         return List.of(
                 new Command(
                         "Complete",
-                        Feather.LIST,
+                        Feather.ALIGN_LEFT,
                         List.of(Shortcut.COMPLETE.keys()),
                         canEdit,
                         actions::complete),
                 new Command(
-                        "Add the missing import or methods",
+                        "Quick fix",
                         Feather.TOOL,
                         List.of("Alt+Enter"),
                         canEdit,
@@ -70,13 +70,13 @@ record CodeCommands(WorkbenchViewModel workbench, SourceView sourceView) {
         return List.of(
                 new Command(
                         "Next file",
-                        Feather.CHEVRON_RIGHT,
+                        Feather.ARROW_RIGHT_CIRCLE,
                         List.of("Shortcut+Page Down"),
                         isEditorShown(),
                         () -> sourceView.actions().switchFile(1)),
                 new Command(
                         "Previous file",
-                        Feather.CHEVRON_LEFT,
+                        Feather.ARROW_LEFT_CIRCLE,
                         List.of("Shortcut+Page Up"),
                         isEditorShown(),
                         () -> sourceView.actions().switchFile(-1)));

@@ -102,7 +102,7 @@ public final class EditCommands {
         var isEditorShown = codeCommands.isEditorShown();
         return new Command(
                 "Go to the definition",
-                Feather.EDIT,
+                Feather.CORNER_DOWN_RIGHT,
                 List.of("F12"),
                 isOnPage(Page.EXPLORE).and(hasStepCode).or(isEditorShown),
                 () -> {
@@ -120,7 +120,7 @@ public final class EditCommands {
         var history = sourceView.jumpHistory();
         return new Command(
                 "Go back",
-                Feather.ARROW_LEFT,
+                Feather.CORNER_DOWN_LEFT,
                 List.of("Shift+F12"),
                 codeCommands.isEditorShown().and(history.canGoBack()),
                 history::goBack);

@@ -33,13 +33,13 @@ record FaultCommands(List<Command> networkCommands, List<Command> storyCommands)
                 List.of(
                         new Command(
                                 "Partition or cut a link",
-                                Feather.SCISSORS,
+                                Feather.DIVIDE,
                                 List.of(Shortcut.EDIT_NETWORK.keys()),
                                 isOnExplorePage,
                                 network::toggleEditor),
                         new Command(
                                 "Heal and deliver",
-                                Feather.MAIL,
+                                Feather.LINK_2,
                                 List.of("Shortcut+J"),
                                 canHeal,
                                 network::healAndDeliver),

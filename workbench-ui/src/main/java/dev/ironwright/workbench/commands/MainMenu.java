@@ -39,13 +39,10 @@ public final class MainMenu extends MenuBar {
                 "_Run",
                 List.of(
                         List.of(
-                                runCommands.startSearch(),
+                                runCommands.check(),
+                                modelCommands.prove(),
                                 runCommands.pauseSearch(),
                                 runCommands.stopSearch()),
-                        List.of(
-                                runCommands.checkSelectedClaim(),
-                                runCommands.checkAllClaims(),
-                                modelCommands.prove()),
                         List.of(modelCommands.gradeLab()),
                         List.of(
                                 runCommands.estimateSize(),
@@ -66,6 +63,9 @@ public final class MainMenu extends MenuBar {
         addSubmenu("Hosts", commands.navigationCommands().hostCommands().allCommands());
         addSubmenu("Network", commands.navigationCommands().faultCommands().networkCommands());
         addSubmenu("Events", commands.navigationCommands().faultCommands().storyCommands());
+        // These shortcuts lead to the Claims page, which has their controls.
+        menuCommands.addAll(
+                List.of(runCommands.checkSelectedClaim(), runCommands.checkAllClaims()));
         addMenu("_Help", List.of(List.of(modelCommands.openManual())));
     }
 

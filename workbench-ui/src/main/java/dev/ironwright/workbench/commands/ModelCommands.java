@@ -35,7 +35,7 @@ public record ModelCommands(
                                         !workbench.explore().bugHuntModeProperty().get())),
                 new Command(
                         "Run mutation testing",
-                        Feather.SCISSORS,
+                        Feather.SHIELD_OFF,
                         List.of("Shift+F8"),
                         workbench.analyses().mutationTesting().isBusy().not(),
                         workbench.runActions()::runMutationTesting),
@@ -68,7 +68,7 @@ public record ModelCommands(
                         workbench.runActions()::reduceTrace),
                 new Command(
                         "Grade",
-                        Feather.AWARD,
+                        Feather.PERCENT,
                         List.of("Shortcut+Shift+G"),
                         workbench.course().lab().canGrade(),
                         workbench.course()::grade),

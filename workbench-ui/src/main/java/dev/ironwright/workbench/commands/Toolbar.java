@@ -23,6 +23,7 @@ import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
+import java.util.List;
 import java.util.Locale;
 
 /// The row at the top of the window, with the menu bar, run controls and page selector.
@@ -32,6 +33,9 @@ public final class Toolbar extends HBox {
 
     /// Below this width, the page icons and the theme button are omitted.
     private static final double MIN_FULL_LAYOUT_WIDTH = 1260;
+
+    /// Below this width, the menus replace the buttons for the library, saving and pausing.
+    private static final double MIN_COMPACT_LAYOUT_WIDTH = 960;
 
     private final WorkbenchViewModel workbench;
     private final WorkbenchCommands commands;
@@ -45,19 +49,24 @@ public final class Toolbar extends HBox {
         this.commands = commands;
         getStyleClass().add("toolbar");
         setAlignment(Pos.CENTER_LEFT);
-        var runButton = commands.runCommands().startSearch().createButton();
+        var runButton = commands.runCommands().check().createButton();
         runButton.getStyleClass().addAll(Styles.ACCENT, "run-button");
         var startPageButton = commands.pageCommands().showStartPage().createIconButton();
         startPageButton.setId("page-start");
         var themeButton = themeButton(appearance);
+        var libraryButton = commands.viewCommands().toggleLibrary().createIconButton();
+        var separator = new Separator(Orientation.VERTICAL);
+        var saveButton = commands.fileCommands().save().createIconButton();
+        var pauseButton = pauseButton();
+        var secondaryControls = List.of(libraryButton, separator, saveButton, pauseButton);
         getChildren()
                 .addAll(
-                        commands.viewCommands().toggleLibrary().createIconButton(),
+                        libraryButton,
                         mainMenu,
-                        separator(),
-                        commands.fileCommands().save().createIconButton(),
+                        separator,
+                        saveButton,
                         runButton,
-                        pauseButton(),
+                        pauseButton,
                         commands.runCommands().stopSearch().createIconButton(),
                         Panes.spacer(),
                         startPageButton,
@@ -69,10 +78,9 @@ public final class Toolbar extends HBox {
                     pseudoClassStateChanged(COMPACT_PSEUDO_CLASS, isCompact);
                     Panes.setShown(themeButton, !isCompact);
                 });
-    }
-
-    private static Separator separator() {
-        return new Separator(Orientation.VERTICAL);
+        widthProperty()
+                .map(width -> width.doubleValue() >= MIN_COMPACT_LAYOUT_WIDTH)
+                .subscribe(hasRoom -> secondaryControls.forEach(it -> Panes.setShown(it, hasRoom)));
     }
 
     /// Creates the pause button, which shows a play icon while the search is paused.
@@ -83,7 +91,7 @@ public final class Toolbar extends HBox {
                 .isPaused()
                 .subscribe(isPaused ->
                         ((FontIcon) button.getGraphic())
-                                .setIconCode(isPaused ? Feather.PLAY_CIRCLE : Feather.PAUSE));
+                                .setIconCode(isPaused ? Feather.PLAY : Feather.PAUSE));
         return button;
     }
 

@@ -73,7 +73,7 @@ public record ViewCommands(
         var toggleFullScreen =
                 new Command(
                         "Full screen",
-                        Feather.MAXIMIZE,
+                        Feather.MAXIMIZE_2,
                         List.of(Shortcut.FULL_SCREEN.keys()),
                         windowActions::toggleFullScreen);
         var closeWindow =
@@ -98,14 +98,11 @@ public record ViewCommands(
                         windowActions::findInSource),
                 new Command(
                         "Replace in the source",
-                        Feather.EDIT_2,
+                        Feather.REFRESH_CW,
                         List.of(Shortcut.REPLACE.keys()),
                         windowActions::replaceInSource),
                 new Command(
-                        "Rename symbol",
-                        Feather.EDIT_3,
-                        List.of("F2"),
-                        windowActions::renameSymbol));
+                        "Rename symbol", Feather.TYPE, List.of("F2"), windowActions::renameSymbol));
     }
 
     private static List<Command> zoomCommands(Appearance appearance) {

@@ -45,19 +45,19 @@ public record WorkbenchCommands(
             return new FileCommands(
                     new Command(
                             "New protocol…",
-                            Feather.PLUS,
+                            Feather.FOLDER_PLUS,
                             List.of(Shortcut.NEW_PROTOCOL.keys()),
                             () -> workbench.saveActions().newProtocol(choosers)),
                     new Command(
                             "Open file…",
-                            Feather.FILE_PLUS,
+                            Feather.FILE,
                             List.of(Shortcut.OPEN_FILE.keys()),
                             () ->
                                     choosers.chooseFileToOpen()
                                             .ifPresent(path -> workbench.open(path.toString()))),
                     new Command(
                             "Open folder…",
-                            Feather.FOLDER_PLUS,
+                            Feather.FOLDER,
                             List.of("Shortcut+Shift+O"),
                             () ->
                                     choosers.chooseExistingFolder("Open a folder of sources")
@@ -65,7 +65,7 @@ public record WorkbenchCommands(
                     saveCommand(workbench, choosers),
                     new Command(
                             "Save a copy as…",
-                            Feather.COPY,
+                            Feather.HARD_DRIVE,
                             List.of("Shortcut+Shift+S"),
                             hasOpenFile,
                             () -> workbench.saveActions().saveCopy(choosers)),
@@ -111,7 +111,7 @@ public record WorkbenchCommands(
 
     /// Commands that control searches, simulations and the local cluster.
     public record RunCommands(
-            Command startSearch,
+            Command check,
             Command pauseSearch,
             Command stopSearch,
             Command checkSelectedClaim,
@@ -126,12 +126,7 @@ public record WorkbenchCommands(
             var searchRun = workbench.searchRun();
             var claimActions = workbench.claimActions();
             return new RunCommands(
-                    new Command(
-                            "Run",
-                            Feather.PLAY,
-                            List.of("F5", "Shortcut+Enter"),
-                            workbench.canRun(),
-                            workbench::startSearch),
+                    checkCommand(workbench),
                     new Command(
                             "Pause or resume",
                             Feather.PAUSE,
@@ -140,13 +135,13 @@ public record WorkbenchCommands(
                             searchRun::togglePause),
                     StopCommand.of(workbench),
                     new Command(
-                            "Check the claim",
-                            Feather.CHECK,
+                            "Check only the highlighted claim",
+                            Feather.CHECK_SQUARE,
                             List.of("F7"),
                             claimActions.canCheck(),
                             () -> runOnClaimsPage(workbench, claimActions::checkSelectedClaim)),
                     new Command(
-                            "Check all claims",
+                            "Check on the Claims page",
                             Feather.CHECK_SQUARE,
                             List.of("Shift+F7"),
                             claimActions.canCheck(),
@@ -173,6 +168,31 @@ public record WorkbenchCommands(
                     stopClusterCommand(workbench));
         }
 
+        /// On the Claims page, a check decides every claim, and continues after a violation.
+        /// Elsewhere, it searches for the first counterexample to the selected claims.
+        private static Command checkCommand(WorkbenchViewModel workbench) {
+            var claimActions = workbench.claimActions();
+            var showsClaims =
+                    workbench
+                            .pageProperty()
+                            .isEqualTo(Page.CLAIMS)
+                            .and(Bindings.notEqual(List.of(), workbench.claims().rowsProperty()));
+            return new Command(
+                    "Check",
+                    Feather.CHECK_SQUARE,
+                    List.of("F5", "Shortcut+Enter"),
+                    Bindings.when(showsClaims)
+                            .then(claimActions.canCheck())
+                            .otherwise(workbench.canRun()),
+                    () -> {
+                        if (showsClaims.get()) {
+                            claimActions.checkAllClaims();
+                        } else {
+                            workbench.startSearch();
+                        }
+                    });
+        }
+
         private static Command stopClusterCommand(WorkbenchViewModel workbench) {
             return new Command(
                     "Stop the cluster",
@@ -186,7 +206,7 @@ public record WorkbenchCommands(
                 WorkbenchViewModel workbench, FileChoosers choosers) {
             return new Command(
                     "Follow logs…",
-                    Feather.FOLDER,
+                    Feather.RADIO,
                     List.of(),
                     workbench.cluster().canStart(),
                     () ->
@@ -229,14 +249,9 @@ public record WorkbenchCommands(
                             List.of(Shortcut.LATEST_TRACE.keys()),
                             workbench::showLatestTrace),
                     pageCommand(workbench, "Explore", Feather.COMPASS, "Shortcut+4", Page.EXPLORE),
+                    pageCommand(workbench, "Claims", Feather.SHIELD, "Shortcut+5", Page.CLAIMS),
                     pageCommand(
-                            workbench, "Claims", Feather.CHECK_SQUARE, "Shortcut+5", Page.CLAIMS),
-                    pageCommand(
-                            workbench,
-                            "Implementation",
-                            Feather.SERVER,
-                            "Shortcut+6",
-                            Page.CLUSTER));
+                            workbench, "Implementation", Feather.CPU, "Shortcut+6", Page.CLUSTER));
         }
 
         private static Command pageCommand(
@@ -287,7 +302,7 @@ public record WorkbenchCommands(
                     exploreFromHereCommand(workbench, hasTrace),
                     new Command(
                             "Check from here",
-                            Feather.PLAY_CIRCLE,
+                            Feather.CHECK_SQUARE,
                             List.of(Shortcut.CHECK_FROM_HERE.keys()),
                             hasSelectedState,
                             workbench.runActions()::searchFromHere),

@@ -9,6 +9,7 @@ import javafx.scene.control.Tab;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// The callbacks and diagrams that the main window supplies to the Explore page.
 ///
@@ -30,7 +31,8 @@ public record ExploreContext(
             Command saveTrace,
             Command compareWithFile,
             Command reduceTrace,
-            Command present) {}
+            Command present,
+            Supplier<List<HostCountMenu.Choice>> hostCounts) {}
 
     /// The parts of the page that other packages draw.
     ///

@@ -39,6 +39,7 @@ final class MoreMenu extends MenuButton {
                                 "start-again",
                                 "Restart with the current model and bounds",
                                 context.onRestart()),
+                        new HostCountMenu(commands.hostCounts()),
                         new SeparatorMenuItem(),
                         search,
                         new CompareMenu(trace, commands.compareWithFile()),

@@ -50,7 +50,7 @@ public final class StateMachineView extends VBox {
                 new PlaceholderPane(
                         Feather.SHARE_2,
                         "No state machine yet",
-                        "Run a search (F5) to see each host's states and transitions,"
+                        "Check the model (F5) to see each host's states and transitions,"
                                 + " with the current trace highlighted.");
         var bodyPane = new StackPane(zoomPane, transitionTable, placeholder);
         VBox.setVgrow(bodyPane, Priority.ALWAYS);

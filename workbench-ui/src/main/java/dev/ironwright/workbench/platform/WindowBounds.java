@@ -18,7 +18,7 @@ public record WindowBounds(Settings settings) {
     private static final String SETTINGS_KEY = "window";
     private static final double DEFAULT_WIDTH = 1440;
     private static final double DEFAULT_HEIGHT = 900;
-    private static final double MIN_WIDTH = 960;
+    private static final double MIN_WIDTH = 800;
     private static final double MIN_HEIGHT = 600;
 
     /// Restores the saved bounds, adjusted to the screens that are now connected.

@@ -27,7 +27,7 @@ public final class BannerViewModel {
     private final ObjectBinding<Banner> banner;
 
     /// @param modelName the open model's name, or an empty string
-    /// @param disabledReason why Run is disabled, or an empty string
+    /// @param disabledReason why Check is disabled, or an empty string
     /// @param overridingBanner a banner that overrides the search status
     public BannerViewModel(
             RunViewModel runViewModel,
@@ -60,7 +60,7 @@ public final class BannerViewModel {
             return runBanner;
         }
         var reason = disabledReason.getValue();
-        return runBanner.outdated(reason.isEmpty() ? "Run again to update the result." : reason);
+        return runBanner.outdated(reason.isEmpty() ? "Check again to update the result." : reason);
     }
 
     public ObjectBinding<Banner> banner() {
@@ -154,7 +154,8 @@ public final class BannerViewModel {
                         modelName + " is ready",
                         "Press F5 to check every reachable state within the bounds.",
                         "")
-                : new Banner(Severity.NEUTRAL, modelName + " cannot run yet", disabledReason, "");
+                : new Banner(
+                        Severity.NEUTRAL, modelName + " cannot be checked yet", disabledReason, "");
     }
 
     private static Banner runningBanner(
@@ -165,7 +166,7 @@ public final class BannerViewModel {
         var headline =
                 switch (runningState.phase()) {
                     case ACTIVE ->
-                            "Exploring "
+                            "Checking "
                                     + modelName
                                     + startPointSuffix(runningState.configuredModel());
                     case PAUSED -> modelName + " is paused";

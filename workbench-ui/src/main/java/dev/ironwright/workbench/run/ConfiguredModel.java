@@ -131,7 +131,7 @@ public record ConfiguredModel(
     /// Returns the summary of a result. Without a counterexample, it includes the warnings about
     /// the source, which may explain why none was found.
     public ReportDocument summaryOf(LivenessReport result) {
-        var summary = toCheckDocument(result).summaryReport();
+        var summary = ControlWording.during(() -> toCheckDocument(result).summaryReport());
         return result.report().verdict().counterexample().isPresent()
                 ? summary
                 : SourceWarnings.of(loadedModel).addTo(summary);

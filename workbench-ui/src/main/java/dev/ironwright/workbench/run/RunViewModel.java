@@ -1,6 +1,7 @@
 package dev.ironwright.workbench.run;
 
 import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Forecast;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.liveness.Stall;
@@ -38,6 +39,7 @@ public final class RunViewModel {
             Bindings.createBooleanBinding(() -> phaseOf(runState.get()) == Phase.PAUSED, runState);
     private final ReadOnlyBooleanWrapper isResultOutdated = new ReadOnlyBooleanWrapper();
     private final SearchHistory searchHistory = new SearchHistory();
+    private final LongSearch longSearch = new LongSearch();
     private SymmetryHint symmetryHint = SymmetryHint.none();
     private Optional<String> symmetrySaving = Optional.empty();
     private boolean sourceEdited;
@@ -88,6 +90,10 @@ public final class RunViewModel {
         return symmetrySaving;
     }
 
+    public LongSearch longSearch() {
+        return longSearch;
+    }
+
     /// Starts a search, unless one is running.
     public void startSearch(ConfiguredModel configuredModel) {
         if (runState.get().isRunning()) {
@@ -98,6 +104,7 @@ public final class RunViewModel {
         symmetryHint = SymmetryHint.of(configuredModel.instance(), configuredModel.searchPlan());
         symmetrySaving = Optional.empty();
         suspicions.set(List.of());
+        longSearch.reset();
         runState.set(new RunState.Running(configuredModel, Phase.ACTIVE, Optional.empty()));
         searchJob.start(
                 (searchControl, onProgress) ->
@@ -111,6 +118,13 @@ public final class RunViewModel {
                 this::showProgress,
                 report -> {
                     searchHistory.addFinalSample(report.report().census());
+                    if (report.report()
+                            .remarks()
+                            .forecast()
+                            .flatMap(Forecast::whyEndless)
+                            .isPresent()) {
+                        longSearch.report(configuredModel);
+                    }
                     lastReport.set(Optional.of(report));
                     runState.set(
                             new RunState.Finished(
@@ -225,6 +239,7 @@ public final class RunViewModel {
     private void showProgress(Progress.Snapshot snapshot) {
         if (runState.get() instanceof RunState.Running(var configuredModel, var phase, _)) {
             searchHistory.addSample(snapshot.census());
+            longSearch.onProgress(configuredModel, snapshot);
             symmetrySaving = symmetryHint.update(snapshot.census());
             runState.set(new RunState.Running(configuredModel, phase, Optional.of(snapshot)));
         }

@@ -41,7 +41,7 @@ public final class SearchView extends VBox {
                 new PlaceholderPane(
                         Feather.ACTIVITY,
                         "No search yet",
-                        "Press F5 to run a search. This chart plots its state count,"
+                        "Press F5 to check the model. This chart plots the state count,"
                                 + " queue size and depth. A long search includes a random"
                                 + " search for deep bugs and stalls.");
         var chartPane = new StackPane(chart, placeholder);

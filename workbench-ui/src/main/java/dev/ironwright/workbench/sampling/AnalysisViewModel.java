@@ -83,11 +83,16 @@ public final class AnalysisViewModel {
     /// Shows a finding of the run with this control until its report arrives. This method may be
     /// called on any thread.
     void postFinding(Control runControl, ReportLine line) {
+        post(runControl, () -> reportLines.set(Values.append(reportLines.get(), line)));
+    }
+
+    /// Runs a callback on the JavaFX thread, unless the run with this control has ended by then.
+    void post(Control runControl, Runnable callback) {
         analysisJob.post(
                 runControl,
                 () -> {
                     if (isBusy.get()) {
-                        reportLines.set(Values.append(reportLines.get(), line));
+                        callback.run();
                     }
                 });
     }

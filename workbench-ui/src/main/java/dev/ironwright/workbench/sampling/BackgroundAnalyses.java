@@ -184,7 +184,7 @@ public final class BackgroundAnalyses {
                                 ? Map.of("--max-time", timeLimit.toMillis() + "ms")
                                 : Map.of());
         sizeEstimation.startAnalysis(
-                "Exploring for "
+                "Searching for "
                         + TextFormat.formatDuration(timeLimit)
                         + ", then with smaller bounds",
                 (jobControl, onProgress) -> {
@@ -199,7 +199,7 @@ public final class BackgroundAnalyses {
     static Progress.Listener stateCountListener(Consumer<String> onProgress) {
         return BackgroundJob.snapshotListener(event ->
                 onProgress.accept(
-                        "Exploring: "
+                        "Searching: "
                                 + TextFormat.formatCount(event.census().distinct(), "state")));
     }
 

@@ -14,6 +14,8 @@ import dev.ironwright.reports.document.ReportDocument;
 import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.run.Banner;
 import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.run.ControlWording;
+import dev.ironwright.workbench.run.LongSearch;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
@@ -52,6 +54,7 @@ public final class CodeExportViewModel {
 
     private final AnalysisViewModel analysis;
     private final FilePreview preview;
+    private final LongSearch longSearch = new LongSearch();
     private final BiConsumer<Loaded, UnaryOperator<ClaimEvidence>> evidenceSink;
     private final ReadOnlyObjectWrapper<FollowUp> followUp =
             new ReadOnlyObjectWrapper<>(FollowUp.NONE);
@@ -88,6 +91,10 @@ public final class CodeExportViewModel {
         return banner.getReadOnlyProperty();
     }
 
+    public LongSearch longSearch() {
+        return longSearch;
+    }
+
     FilePreview preview() {
         return preview;
     }
@@ -109,6 +116,7 @@ public final class CodeExportViewModel {
             return;
         }
         followUp.set(FollowUp.NONE);
+        longSearch.reset();
         banner.set(
                 Optional.of(
                         new Banner(
@@ -129,7 +137,7 @@ public final class CodeExportViewModel {
                 });
     }
 
-    private static Outcome generate(
+    private Outcome generate(
             ConfiguredModel model,
             ExportedProofs proofs,
             CodeGeneration.OutputOptions output,
@@ -151,13 +159,17 @@ public final class CodeExportViewModel {
                             jobControl,
                             event -> {
                                 BackgroundAnalyses.stateCountListener(onProgress).on(event);
-                                if (event instanceof Progress.Ended) {
+                                if (event instanceof Progress.Snapshot snapshot) {
+                                    analysis.post(
+                                            jobControl,
+                                            () -> longSearch.onProgress(model, snapshot));
+                                } else if (event instanceof Progress.Ended) {
                                     onProgress.accept("Comparing the code with the model");
                                 }
                             });
             var counterexample = result.counterexample().map(it -> DisplayedTrace.of(model, it));
             return new Outcome(
-                    proofs.reportOf(result),
+                    ControlWording.during(() -> proofs.reportOf(result)),
                     new FollowUp(result.writtenProject(), counterexample, Optional.empty()),
                     addProofs.andThen(it -> it.withViolationsOf(result.evidence())));
         } catch (GenerationException e) {

@@ -41,7 +41,7 @@ final class MutantsView extends StackPane {
         var splitPane = new SplitPane(sidePane);
         var placeholder =
                 new PlaceholderPane(
-                        Feather.SCISSORS,
+                        Feather.SHIELD_OFF,
                         "Would the claims detect a bug?",
                         "Mutation testing makes one small change to the model at a"
                                 + " time and reports which claims detect it.");

@@ -9,6 +9,7 @@ import dev.ironwright.workbench.actions.ModelSwitcher;
 import dev.ironwright.workbench.actions.RunActions;
 import dev.ironwright.workbench.actions.SaveActions;
 import dev.ironwright.workbench.actions.TraceFiles;
+import dev.ironwright.workbench.actions.UnboundedFields;
 import dev.ironwright.workbench.course.LabViewModel;
 import dev.ironwright.workbench.explore.ExplorationReplayer;
 import dev.ironwright.workbench.notices.NoticesViewModel;
@@ -38,6 +39,7 @@ public final class WorkbenchViewModel extends WindowState {
     private final DiagramExporter diagramExporter;
     private final ClaimActions claimActions;
     private final RunActions runActions;
+    private final UnboundedFields unboundedFields;
     private final CourseActions course;
     private final ObjectBinding<List<DisplayedTrace>> bannerTraces;
     private final ObjectBinding<Optional<Banner>> pageBanner;
@@ -58,6 +60,7 @@ public final class WorkbenchViewModel extends WindowState {
         manualExploration = new ManualExploration(this, switcher, replayer);
         opener = new FileOpener(switcher, traceFiles, manualExploration, notices);
         runActions = new RunActions(this, manualExploration);
+        unboundedFields = new UnboundedFields(this, threads);
         var banners = new PageBanner(this);
         pageBanner = banners.bannerBinding();
         bannerTraces = banners.tracesBinding(pageBanner);
@@ -127,6 +130,10 @@ public final class WorkbenchViewModel extends WindowState {
 
     public DiagramExporter diagramExporter() {
         return diagramExporter;
+    }
+
+    public UnboundedFields unboundedFields() {
+        return unboundedFields;
     }
 
     public RunActions runActions() {

@@ -4,6 +4,7 @@ import dev.ironwright.protocols.loader.Completion;
 import dev.ironwright.protocols.loader.Completion.Call;
 import dev.ironwright.protocols.loader.MethodStub;
 import dev.ironwright.protocols.loader.MissingImport;
+import dev.ironwright.protocols.loader.MissingMessageInterface;
 import dev.ironwright.workbench.code.CodeEdit;
 import dev.ironwright.workbench.code.ImportInsertion;
 import dev.ironwright.workbench.code.InsertedParentheses;
@@ -136,9 +137,9 @@ final class CodeCompletion {
     }
 
     /// Imports the unknown name that is nearest to the caret in its line. If there is none,
-    /// inserts the methods that the class at the caret lacks.
+    /// inserts the methods or the `Message` interface that the class at the caret lacks.
     ///
-    /// @param onNoFix receives the explanation if neither applies
+    /// @param onNoFix receives the explanation if none of these applies
     void quickFix(Consumer<String> onNoFix) {
         var text = editor.getText();
         int caret = editor.getCaretPosition();
@@ -180,15 +181,31 @@ final class CodeCompletion {
         return new ImportInsertion(nameEnd - type.simpleName().length(), qualifier);
     }
 
+    private void addMessageInterface(String text, int caret, Consumer<String> onNoFix) {
+        queries.start(
+                file,
+                text,
+                (sources, source) -> MissingMessageInterface.near(sources, source, caret),
+                missing -> {
+                    if (missing.isEmpty()) {
+                        onNoFix.accept(
+                                "There is no fix here. Put the caret in a line that needs an"
+                                    + " import, or in the body of a class that lacks a method.");
+                    } else if (text.equals(editor.getText())) {
+                        int offset = missing.get().insertionOffset();
+                        new CodeEdit(offset, offset, missing.get().insertion(), List.of())
+                                .applyTo(editor);
+                    }
+                });
+    }
+
     private void insertAllStubs(String text, int caret, Consumer<String> onNoFix) {
         var position = StubInsertion.near(text, caret);
         findStubs(
                 position,
                 stubs -> {
                     if (stubs.isEmpty()) {
-                        onNoFix.accept(
-                                "There is no fix here. Put the caret in a line that needs an"
-                                    + " import, or in the body of a class that lacks a method.");
+                        addMessageInterface(text, caret, onNoFix);
                     } else if (text.equals(editor.getText())) {
                         position.orElseThrow().insert(stubs, editor);
                     }

@@ -130,7 +130,8 @@ final class EditorHeader extends HBox {
 
     private Button createNewFileButton(Runnable onNewFile) {
         var button =
-                Buttons.iconButton(Feather.PLUS, Shortcut.NEW_FILE.label("New file"), onNewFile);
+                Buttons.iconButton(
+                        Feather.FILE_PLUS, Shortcut.NEW_FILE.label("New file"), onNewFile);
         button.setId("new-file");
         button.disableProperty().bind(viewModel.displayedFileProperty().map(Optional::isEmpty));
         viewModel

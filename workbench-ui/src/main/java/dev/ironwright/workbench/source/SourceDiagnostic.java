@@ -4,6 +4,7 @@ import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.EditedSources;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.MissingMessageInterface;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.model.Mistake;
@@ -108,6 +109,9 @@ public record SourceDiagnostic(
     Optional<String> quickFixName() {
         if (message.contains("does not override abstract method")) {
             return Optional.of("Implement");
+        }
+        if (message.endsWith(MissingMessageInterface.PROBLEM)) {
+            return Optional.of("Implement Message");
         }
         boolean needsImport =
                 MISSING_CLASS_MESSAGE.matcher(message).find()

@@ -20,6 +20,15 @@ record Example(Kind kind, String name, String title, String description, List<In
     /// One of the product's uses, with its cards.
     record Section(String heading, String hint, List<Example> examples) {}
 
+    /// The example with which a newcomer starts.
+    static final Example FIRST =
+            new Example(
+                    Kind.TUTORIAL,
+                    "failover",
+                    "Start here: From a bug to a proof",
+                    "Fix your own copy of a leader election, prove it, and export its servers",
+                    Guides.FAILOVER);
+
     private static final List<Example> VIEW_CHANGES =
             List.of(
                     new Example(
@@ -80,23 +89,16 @@ record Example(Kind kind, String name, String title, String description, List<In
     private static final List<Example> EXPORTS =
             List.of(
                     new Example(
-                            Kind.TUTORIAL,
-                            "failover",
-                            "From a bug to a proof",
-                            "Fix your own copy of a faulty leader election, prove it, and export"
-                                    + " its servers",
-                            Guides.FAILOVER),
-                    new Example(
                             Kind.SOURCE,
                             "lock",
                             "Lock",
-                            "Check and export a distributed lock with only two actions",
+                            "Export a model with two actions",
                             Guides.CHECK_AND_EXPORT),
                     new Example(
                             Kind.SOURCE,
                             "two-phase-commit",
                             "Two-phase commit",
-                            "Check that participants never disagree, and export the protocol",
+                            "Check agreement, and export it",
                             Guides.CHECK_AND_EXPORT));
 
     static final List<Section> SECTIONS =

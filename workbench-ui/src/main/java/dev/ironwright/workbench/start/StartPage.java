@@ -1,5 +1,7 @@
 package dev.ironwright.workbench.start;
 
+import atlantafx.base.theme.Styles;
+
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -15,7 +17,7 @@ import javafx.scene.layout.VBox;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The page shown before a model is open, with New, Open, examples and the course.
+/// The page shown before a model is open, with a first example, New, Open, further examples and the course.
 public final class StartPage extends ScrollPane {
 
     private static final double MAX_WIDTH = 960;
@@ -35,7 +37,10 @@ public final class StartPage extends ScrollPane {
                         styledLabel(
                                 "Check, prove and export distributed protocols written in Java",
                                 "quiet"));
-        var contentColumn = new VBox(titleBox, buttonPane, sections, lessonList);
+        var firstCard = createExampleCard(Example.FIRST, guide::open);
+        firstCard.getStyleClass().addAll(Styles.ACCENT, "first-example");
+        var header = new FlowPane(32, 12, titleBox, firstCard);
+        var contentColumn = new VBox(header, buttonPane, sections, lessonList);
         contentColumn.getStyleClass().add("start-column");
         contentColumn.setMaxSize(MAX_WIDTH, USE_PREF_SIZE);
         contentColumn.setMinHeight(USE_PREF_SIZE);
@@ -73,7 +78,7 @@ public final class StartPage extends ScrollPane {
         cardButton.setAccessibleHelp(example.description());
         cardButton.setOnAction(_ -> onOpen.accept(example));
         cardButton.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);
-        VBox.setVgrow(cardButton, Priority.ALWAYS);
+
         return cardButton;
     }
 

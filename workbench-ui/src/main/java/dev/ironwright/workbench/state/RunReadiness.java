@@ -19,7 +19,7 @@ public record RunReadiness(
     public static final String BUG_HUNT_MESSAGE =
             "Searches are disabled during a manual bug hunt. End the hunt in the Explore menu.";
 
-    /// Returns why Run is disabled, or an empty string.
+    /// Returns why Check is disabled, or an empty string.
     public String runDisabledReason() {
         if (exploration.bugHuntModeProperty().get()) {
             return BUG_HUNT_MESSAGE;

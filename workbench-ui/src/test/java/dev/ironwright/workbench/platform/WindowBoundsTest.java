@@ -25,7 +25,7 @@ class WindowBoundsTest {
         "the title bar is reachable, -2000 -500 1440 900, -2000 30 1440 900",
         "the screen with the larger part wins, -1200 100 1440 900, -1440 100 1440 900",
         "a sliver is moved into view, 1090 570 1000 700, 97 0 1000 577",
-        "a tiny window grows, -500 100 10 10, -960 100 960 600",
+        "a tiny window grows, -500 100 10 10, -800 100 800 600",
         "a disconnected screen, 4000 0 997 700, 50 0 997 577",
         "nothing saved, '', 0 0 1097 577",
         "not a number, NaN 0 1000 Infinity, 0 0 1097 577",

@@ -247,7 +247,7 @@ class KeptResultsTest {
         save(FIXED);
         assertEquals(Severity.NEUTRAL, banner().severity());
         restart();
-        assertEquals(holds.outdated("Run again to update the result."), banner());
+        assertEquals(holds.outdated("Check again to update the result."), banner());
         Files.delete(claims);
         save(FIXED);
         assertEquals(holds, banner());

@@ -50,7 +50,7 @@ class BannerViewModelTest {
         modelName.set("relay");
         assertEquals("relay is ready", headline());
         disabledReason.set("runners: needs a value");
-        assertEquals("relay cannot run yet", headline());
+        assertEquals("relay cannot be checked yet", headline());
         assertEquals("runners: needs a value", banner.banner().get().detailText());
     }
 
@@ -66,7 +66,7 @@ class BannerViewModelTest {
     @Test
     void bannerShowsEachPhaseOfASearchAndThenItsVerdict() {
         run.startSearch(Relays.subject());
-        assertEquals("Exploring relay", headline());
+        assertEquals("Checking relay", headline());
         run.togglePause();
         assertEquals("relay is paused", headline());
         assertEquals(Severity.WAITING, banner.banner().get().severity());

@@ -99,6 +99,8 @@ class AuthoringWindowTest {
         window.press(KeyCode.CONTROL, KeyCode.N);
         window.click("#answer-4");
         window.awaitFocus(EDITOR);
+        window.press(KeyCode.CONTROL, KeyCode.A);
+        window.press(KeyCode.DELETE);
         window.typeKeys(MODEL.replaceAll("(?m)^ +", ""));
         window.press(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.N);
         window.typeKeys("Claims\n");

@@ -161,7 +161,7 @@ class ClaimsWindowTest {
             set(window, "fair", "true");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
             selectClaim(window, "EveryHostGetsTheLock");
-            ProofWindowTest.chooseMore(window, "Check the claim");
+            ProofWindowTest.chooseMore(window, "Check only the highlighted claim (F7)");
             awaitCheck(window);
             awaitExplanation(window);
             window.until(

@@ -29,7 +29,7 @@ class KeptResultsWindowTest {
             window.clickInto(".code-area");
             setText(window, Payments.SOURCE + "}");
             window.await(window.model().source().diagnosticsProperty(), it -> !it.isEmpty());
-            assertEquals("Payment.java cannot run yet", window.text(".banner-headline"));
+            assertEquals("Payment.java cannot be checked yet", window.text(".banner-headline"));
             setText(window, Payments.SOURCE);
 
             window.whileBusy(() -> {

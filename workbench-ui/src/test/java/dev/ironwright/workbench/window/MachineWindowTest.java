@@ -53,10 +53,6 @@ class MachineWindowTest {
             Fx.run(() -> window.appearance().toggleTheme());
             Fx.run(() -> window.appearance().setZoomFactor(1.75));
             window.screenshot("72-state-machine-dark-large");
-            Fx.run(() -> window.appearance().setZoomFactor(1));
-            window.press(KeyCode.CONTROL, KeyCode.DIGIT2);
-            window.clickTab("State machine");
-            window.screenshot("73-state-machine-of-a-search");
         }
     }
 

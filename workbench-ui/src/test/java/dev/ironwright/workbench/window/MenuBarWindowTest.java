@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
+
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
@@ -13,6 +17,7 @@ import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.robot.Robot;
@@ -22,9 +27,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.kordamp.ikonli.feather.Feather;
+import org.kordamp.ikonli.javafx.FontIcon;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// Tests the menu bar with the mouse and the keyboard.
 @Tag("integration")
@@ -55,9 +65,41 @@ class MenuBarWindowTest {
     }
 
     @Test
+    void commandsShareAnIconOnlyIfTheyMeanTheSame() {
+        var synonyms =
+                List.of(
+                        Set.of("Check", "Check from here"),
+                        Set.of("Explore", "Explore from here"),
+                        Set.of("Simulate", "Random step"),
+                        Set.of("Stop the cluster", "Stop or resume a host…"));
+        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
+            var bar = (MenuBar) Fx.call(() -> window.node(".menu-bar"));
+            var namesByIcon =
+                    bar.getMenus().stream()
+                            .flatMap(MenuBarWindowTest::commandsOf)
+                            .collect(
+                                    groupingBy(
+                                            it -> ((FontIcon) it.getGraphic()).getIconCode(),
+                                            mapping(MenuItem::getText, toSet())));
+            assertEquals(Set.of("Cut"), namesByIcon.get(Feather.SCISSORS));
+            assertEquals(Set.of("Run until quiet"), namesByIcon.get(Feather.FAST_FORWARD));
+            namesByIcon.values().removeIf(it -> it.size() == 1 || synonyms.contains(it));
+            assertEquals(Map.of(), namesByIcon);
+        }
+    }
+
+    private static Stream<MenuItem> commandsOf(MenuItem item) {
+        return item instanceof Menu menu
+                ? menu.getItems().stream().flatMap(MenuBarWindowTest::commandsOf)
+                : Stream.of(item).filter(it -> it.getGraphic() != null);
+    }
+
+    @Test
     void theToolbarFitsTheNarrowestWindow() {
-        try (var window = new OpenWindow(Theme.LIGHT, 960, 600)) {
-            assertTrue(Fx.call(() -> window.node(".toolbar").minWidth(-1)) <= 960);
+        try (var window = new OpenWindow(Theme.LIGHT, 800, 600)) {
+            assertTrue(Fx.call(() -> window.node(".toolbar").minWidth(-1)) <= 800);
+            assertTrue(Fx.call(() -> window.shows(".run-button") && window.shows("#page-cluster")));
+            assertFalse(Fx.call(() -> window.shows(".library")));
             window.screenshot("toolbar-narrow");
         }
     }

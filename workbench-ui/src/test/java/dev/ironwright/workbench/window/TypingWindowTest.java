@@ -92,6 +92,8 @@ class TypingWindowTest {
         window.press(KeyCode.CONTROL, KeyCode.N);
         window.click("#answer-4");
         window.awaitFocus(EDITOR);
+        window.press(KeyCode.CONTROL, KeyCode.A);
+        window.press(KeyCode.DELETE);
         window.screenshot("editor-empty-file");
         var keys = typesIndentation ? MODEL : MODEL.replaceAll("(?m)^ +", "");
         int pause = keys.indexOf("joined\n");

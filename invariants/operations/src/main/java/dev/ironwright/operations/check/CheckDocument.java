@@ -11,6 +11,7 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.analysis.ReachedActionResults;
 import dev.ironwright.explorer.equivalence.SlowPath;
 import dev.ironwright.invariants.StateClaims;
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.invariants.liveness.LivenessClaimResult;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.liveness.LivenessVerdict;
@@ -296,10 +297,11 @@ public record CheckDocument(LivenessReport checkResult, Loaded model, boolean st
                 .forecast()
                 .ifPresent(it ->
                         out.addText(
-                                "State space: %s. Run %s estimate to see how to reduce it."
+                                "State space: %s. %s to see how to reduce it."
                                         .formatted(
                                                 EstimateDocument.describeForecast(it),
-                                                ProgramName.COMMAND)));
+                                                ProgramName.substituteCommandName(
+                                                        Advice.USE_ESTIMATE.text()))));
         checkResult
                 .symbolicTrial()
                 .map(AdviceText::recommendSymbolicSearch)

@@ -122,7 +122,15 @@ public record EstimateDocument(StateSpaceEstimation.EstimateResult estimateResul
         var unmentionedVariables = estimate.unmentioned().orElse(List.of());
         var tableRows = new ArrayList<List<DocumentBlock.Text>>();
         var negligibleVariables = new ArrayList<String>();
+        // Other parts may determine an unbounded field, whose factor is then close to 1.
+        var unboundedParts = estimate.forecast().map(Forecast::growing).orElse(List.of());
+        for (var part : unboundedParts) {
+            tableRows.add(List.of(DocumentBlock.Text.of("unbounded"), DocumentBlock.Text.of(part)));
+        }
         for (var contribution : estimate.contributions()) {
+            if (unboundedParts.contains(contribution.part())) {
+                continue;
+            }
             if (contribution.factor() < MIN_SIGNIFICANT_FACTOR) {
                 negligibleVariables.add(contribution.part());
             } else {

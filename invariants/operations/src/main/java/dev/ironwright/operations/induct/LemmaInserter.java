@@ -126,10 +126,7 @@ public record LemmaInserter(Span protocolSpan) {
     /// names for the API types that this file does not import.
     public InferenceOutcome.InferredLemma adapt(
             InferenceOutcome.InferredLemma lemma, String modelSource) {
-        var name = lemma.name();
-        for (int i = 2; declaresType(modelSource, name); i++) {
-            name = lemma.name() + i;
-        }
+        var name = unusedTypeName(lemma.name(), modelSource);
         var source = lemma.javaSource().replace("record " + lemma.name(), "record " + name);
         for (var type : API_TYPES) {
             if (!importsType(type) && !declaresType(modelSource, type.getSimpleName())) {
@@ -140,6 +137,15 @@ public record LemmaInserter(Span protocolSpan) {
         }
         return new InferenceOutcome.InferredLemma(
                 name, lemma.comment(), source, lemma.excludedCounterexample());
+    }
+
+    /// Returns the name, with a number if the source declares such a type already.
+    public static String unusedTypeName(String preferredName, String modelSource) {
+        var name = preferredName;
+        for (int i = 2; declaresType(modelSource, name); i++) {
+            name = preferredName + i;
+        }
+        return name;
     }
 
     private static boolean declaresType(String source, String name) {
@@ -179,7 +185,8 @@ public record LemmaInserter(Span protocolSpan) {
         return sourceWithMembers(Values.map(lemmas, InferenceOutcome.InferredLemma::javaSource));
     }
 
-    private SourceFile sourceWithMembers(List<String> members) {
+    /// Returns the file with declarations added at the end of the protocol's class.
+    public SourceFile sourceWithMembers(List<String> members) {
         int closingBrace = TypeBody.at(protocolSpan).closingBrace();
         var beforeBrace = linePrefixAt(closingBrace);
         boolean braceOnOwnLine = beforeBrace.isBlank();

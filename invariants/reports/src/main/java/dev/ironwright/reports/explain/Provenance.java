@@ -116,6 +116,15 @@ public final class Provenance {
 
     /// Returns a short text such as `server0.term = 2`, or for a whole packet its message.
     public String describe(ValueLocation location) {
+        return describe(location, "%s has %s", "%s is absent");
+    }
+
+    /// Like [#describe], but returns a noun phrase with which a sentence can begin.
+    public String describeAsSubject(ValueLocation location) {
+        return describe(location, "The element %2$s of %1$s", "The absence of %s");
+    }
+
+    private String describe(ValueLocation location, String elementFormat, String absenceFormat) {
         var path = location.path();
         var value =
                 valueAt(location)
@@ -127,14 +136,13 @@ public final class Provenance {
                     valueAt(
                             new ValueLocation(
                                     location.stateIndex(), path.prefix(elementStart + 1)));
-            return set
-                    + " has "
-                    + Expressions.abbreviate(
-                            element.map(ValueText::of).orElse("no such element"), MAX_VALUE_LENGTH);
+            return element.map(it -> Expressions.abbreviate(ValueText.of(it), MAX_VALUE_LENGTH))
+                    .map(it -> elementFormat.formatted(set, it))
+                    .orElseGet(() -> absenceFormat.formatted(path.prefix(elementStart + 1)));
         }
         return path.packet().isPresent() && path.parts().isEmpty()
                 ? value.orElse(path.owner())
-                : path + value.map(it -> " = " + it).orElse(" is absent");
+                : value.map(it -> path + " = " + it).orElseGet(() -> absenceFormat.formatted(path));
     }
 
     private Optional<Object> ownerValue(ValueLocation location) {

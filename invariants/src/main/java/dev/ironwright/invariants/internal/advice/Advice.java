@@ -23,6 +23,7 @@ public enum Advice {
     CHECK_ON_NETWORK("Run check with --network %s"),
     DISABLE_SYMMETRY("use --symmetry off"),
     USE_INFERENCE("Use infer"),
+    USE_ESTIMATE("Run ./ironwright estimate"),
     WITH_SEARCH("with check"),
     WITH_INDUCTION("with induct"),
     INDUCTION_NAME("induct"),

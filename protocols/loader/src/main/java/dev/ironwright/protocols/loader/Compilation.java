@@ -117,7 +117,7 @@ record Compilation(
         var result = compiler.compile(newSources, changedFiles, reusedClasses, newMismatches::add);
         var replacedClasses =
                 Maps.filterKeys(classFiles, className -> !reusedClasses.containsKey(className));
-        var messages = CompilerMessages.of(result.messages());
+        var messages = CompilerMessages.of(result.messages(), newSources);
         if (!result.succeeded()
                 || !messages.warnings().isEmpty()
                 || !newMismatches.isEmpty()
@@ -144,7 +144,7 @@ record Compilation(
     private static Compilation compile(List<SourceFile> sources, MemoryCompiler compiler) {
         var mismatches = new ArrayList<TypeMismatch>();
         var result = compiler.compile(sources, sources, Map.of(), mismatches::add);
-        var messages = CompilerMessages.of(result.messages());
+        var messages = CompilerMessages.of(result.messages(), sources);
         if (!result.succeeded()) {
             throw new LoadException(
                     "the model does not compile: %s error%s in %s%s"

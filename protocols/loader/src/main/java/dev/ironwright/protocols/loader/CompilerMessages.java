@@ -23,12 +23,23 @@ record CompilerMessages(List<Diagnostic> errors, List<Diagnostic> warnings) {
             Pattern.compile("location: .* of type (At|Packet)<");
 
     /// Separates javac's diagnostics into errors and warnings.
-    static CompilerMessages of(List<javax.tools.Diagnostic<? extends JavaFileObject>> diagnostics) {
+    ///
+    /// @param files the files in which the cause of an error may be
+    static CompilerMessages of(
+            List<javax.tools.Diagnostic<? extends JavaFileObject>> diagnostics,
+            List<SourceFile> files) {
         var errors = new ArrayList<Diagnostic>();
         var warnings = new ArrayList<Diagnostic>();
         for (var javacDiagnostic : diagnostics) {
             switch (javacDiagnostic.getKind()) {
-                case ERROR -> errors.add(toDiagnostic(javacDiagnostic));
+                case ERROR -> {
+                    var cause =
+                            MissingMessageInterface.causeOf(javacDiagnostic, files)
+                                    .map(MissingMessageInterface::toDiagnostic);
+                    if (cause.filter(errors::contains).isEmpty()) {
+                        errors.add(cause.orElseGet(() -> toDiagnostic(javacDiagnostic)));
+                    }
+                }
                 case WARNING, MANDATORY_WARNING -> {
                     // Warnings without a source file concern annotations that Guava's classes
                     // lack.
@@ -42,7 +53,7 @@ record CompilerMessages(List<Diagnostic> errors, List<Diagnostic> warnings) {
         return new CompilerMessages(errors, warnings);
     }
 
-    private static Optional<SourceFile> sourceFileOf(
+    static Optional<SourceFile> sourceFileOf(
             javax.tools.Diagnostic<? extends JavaFileObject> javacDiagnostic) {
         return Optional.<JavaFileObject>ofNullable(javacDiagnostic.getSource())
                 .flatMap(MemoryCompiler::sourceFileOf);
@@ -113,7 +124,7 @@ record CompilerMessages(List<Diagnostic> errors, List<Diagnostic> warnings) {
 
     /// Returns the 1-based column of an offset. The column from javac is not used, because
     /// javac counts a tab as up to eight columns.
-    private static int columnOf(String text, long position) {
+    static int columnOf(String text, long position) {
         var offset = Math.toIntExact(position);
         var precedingText = text.substring(0, offset);
         return offset - Math.max(precedingText.lastIndexOf('\n'), precedingText.lastIndexOf('\r'));

@@ -86,7 +86,7 @@ public final class Renaming {
         var compiler = ResolvedSources.newCompiler();
         var result = compiler.compile(renamedFiles);
         if (!result.succeeded() && compiler.compile(originalFiles).succeeded()) {
-            var firstError = CompilerMessages.of(result.messages()).errors().getFirst();
+            var firstError = CompilerMessages.of(result.messages(), List.of()).errors().getFirst();
             throw new LoadException("The model would not compile: " + firstError.message());
         }
     }

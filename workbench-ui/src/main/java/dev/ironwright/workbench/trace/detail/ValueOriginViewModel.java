@@ -187,7 +187,7 @@ public final class ValueOriginViewModel {
                         .orElse(" in this step");
         var verb = written.path().packet().isPresent() ? " is sent" : " is written";
         var sentence =
-                values.describe(written)
+                values.describeAsSubject(written)
                         + (written.stateIndex() == 0
                                 ? " is an initial value."
                                 : verb + place + ".");

@@ -1,12 +1,16 @@
 package dev.ironwright.protocols.loader.internal.source;
 
 import com.github.javaparser.JavaToken;
+import com.github.javaparser.ast.body.ClassOrInterfaceDeclaration;
 import com.github.javaparser.ast.body.TypeDeclaration;
 import com.github.javaparser.ast.nodeTypes.NodeWithImplements;
 
+import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// The offsets of a type's braces in its file, for code that inserts members.
 public final class TypeBody {
@@ -30,6 +34,42 @@ public final class TypeBody {
                         .filter(TypeBody::implementsAnInterface)
                         .findFirst()
                         .orElseGet(candidates::getFirst));
+    }
+
+    /// Returns the types of a file that have this simple name.
+    public static List<TypeBody> named(SourceFile file, String name) {
+        return ParsedFile.of(file).declaredTypes().stream()
+                .map(DeclaredType::declaration)
+                .filter(it -> it.getNameAsString().equals(name))
+                .map(TypeBody::new)
+                .toList();
+    }
+
+    public int nameOffset() {
+        return offsetOf(declaration.getName().getTokenRange().orElseThrow().getBegin());
+    }
+
+    /// Returns the text that, at [#supertypesEnd], precedes the name of a further interface.
+    public String interfacePrefix() {
+        if (declaration instanceof ClassOrInterfaceDeclaration it && it.isInterface()) {
+            return it.getExtendedTypes().isEmpty() ? " extends " : ", ";
+        }
+        return implementsAnInterface(declaration) ? ", " : " implements ";
+    }
+
+    /// Returns the offset after the last supertype, or after the place where it would begin.
+    public int supertypesEnd() {
+        var last = declaration.getName().getTokenRange().orElseThrow().getEnd();
+        int depth = 0;
+        for (var token = last;
+                depth > 0 || !Set.of("{", "permits").contains(token.getText());
+                token = token.getNextToken().orElseThrow()) {
+            depth += token.getText().equals("(") ? 1 : token.getText().equals(")") ? -1 : 0;
+            if (!token.getCategory().isWhitespaceOrComment()) {
+                last = token;
+            }
+        }
+        return offsetOf(last) + last.getText().length();
     }
 
     private static boolean implementsAnInterface(TypeDeclaration<?> type) {

@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.claims;
+package dev.ironwright.workbench.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.claims;
+package dev.ironwright.workbench.run;
 
 import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.invariants.internal.advice.Wording;
@@ -6,14 +6,14 @@ import dev.ironwright.invariants.internal.advice.Wording;
 import java.util.function.Supplier;
 
 /// The window's words for advice, in which controls replace the terminal's commands and options.
-final class ControlWording {
+public final class ControlWording {
 
     private static final Wording WORDING = new Wording(ControlWording::templateOf);
 
     private ControlWording() {}
 
     /// Runs a task whose messages name the window's controls.
-    static <T> T during(Supplier<T> task) {
+    public static <T> T during(Supplier<T> task) {
         return WORDING.bindings().call(task::get);
     }
 
@@ -32,14 +32,14 @@ final class ControlWording {
             case STOP_ASSUMING -> "clear Assume the other invariants, and click Prove";
             case CHECK_REFINEMENT -> "Select %s and click Prove";
             case SEED_CANNOT_HELP, TRY_ANOTHER_SEED -> "";
-            case CHECK_LIVENESS_AT_BOUNDS ->
-                    "set them on the Model page, and choose Check the claim under More";
+            case CHECK_LIVENESS_AT_BOUNDS -> "set them on the Model page, and click Check";
             case SEARCH_AT_BOUNDS -> ": set them on the Model page, and click Check";
             case WITH_FIXED_BOUNDS -> "in Fixed bounds, under Options";
             case CHECK_ON_NETWORK -> "Click Check with the Model page's Network set to %s";
             case DISABLE_SYMMETRY -> "set Symmetry to off on the Model page";
             case USE_INFERENCE -> "Choose Infer lemmas under More";
-            case WITH_SEARCH -> "with Check the claim";
+            case USE_ESTIMATE -> "Press F8 (Estimate the size)";
+            case WITH_SEARCH -> "with Check";
             case WITH_INDUCTION -> "by induction";
             case INDUCTION_NAME -> "Check induction";
             case PROVER_NAME -> "the prover";
