@@ -108,11 +108,11 @@ class KeptStallsTest {
         window.openTrace(found);
         window.trace().codeViewModel().setVisible(true);
         window.trace().selectLastState();
-        window.runActions().searchFromHere();
-        assertFalse(window.searchRun().isRunning().get());
-        window.runActions().exploreFromHere();
         settle();
-        assertEquals(Optional.empty(), window.explore().explorationTree());
+        var path = window.explore().explorationTree().orElseThrow().activePath();
+        assertFalse(path.get(1).isOutOfBounds());
+        assertTrue(path.get(2).isOutOfBounds(), "the fair run may leave the bounds");
+        assertTrue(window.explore().actionList().countEnabledSteps() > 0);
 
         start(GROWING);
         var restored = window.bannerTraces().get().getFirst();

@@ -141,7 +141,7 @@ class EditingWindowTest {
             window.awaitFocus(".explore:checked");
             var stepCode = (CodeArea) Fx.call(() -> window.node(STEP_CODE));
             Fx.run(() -> {
-                int offset = stepCode.getText().indexOf("new Runner(true, in.");
+                int offset = stepCode.getText().indexOf("new Runner(true,");
                 var bounds = stepCode.getCharacterBoundsOnScreen(offset, offset + 1).orElseThrow();
                 var robot = new Robot();
                 robot.mouseMove(bounds.getCenterX(), bounds.getCenterY());
