@@ -30,6 +30,7 @@ final class MoreMenu extends MenuButton {
         var undo = item("explore-undo", Shortcut.UNDO.label("Undo"), viewModel::undo);
         var redo = item("explore-redo", Shortcut.REDO.label("Redo"), viewModel::redo);
         var search = item("search-from-here", commands.searchFromHere());
+        var compare = new CompareMenu(trace, commands.compareWithFile());
         var chains = item("chains", "Chains", sidebar::showChains);
         getItems()
                 .addAll(
@@ -42,7 +43,7 @@ final class MoreMenu extends MenuButton {
                         new HostCountMenu(commands.hostCounts()),
                         new SeparatorMenuItem(),
                         search,
-                        new CompareMenu(trace, commands.compareWithFile()),
+                        compare,
                         item("state-machine", "State machine", diagrams::showStateMachine),
                         chains,
                         item("atomic-steps", commands.reduceTrace()),
@@ -62,6 +63,7 @@ final class MoreMenu extends MenuButton {
             undo.setDisable(!viewModel.explorationHistory().canUndo());
             redo.setDisable(!viewModel.explorationHistory().canRedo());
             search.setVisible(!viewModel.isSearchDisabled());
+            compare.setVisible(!viewModel.isSearchDisabled());
             chains.setVisible(sidebar.hasChains());
         });
     }
