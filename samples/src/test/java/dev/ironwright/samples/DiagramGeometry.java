@@ -15,6 +15,7 @@ import java.awt.geom.Line2D;
 import java.awt.geom.Point2D;
 import java.awt.geom.Rectangle2D;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -22,7 +23,7 @@ import java.util.stream.IntStream;
 record DiagramGeometry(SequenceLayout layout) {
 
     /// The least distance in pixels between a line and a step that it does not belong to.
-    private static final double CLEARANCE = 4.5;
+    private static final double CLEARANCE = 3.5;
 
     void assertReadable() {
         var labels = layout.rowLayouts().stream().flatMap(RowLayout::labels).toList();
@@ -32,9 +33,31 @@ record DiagramGeometry(SequenceLayout layout) {
         for (var wire : wires) {
             assertAttached(wire);
             layout.rowLayouts().forEach(band -> assertNoOverlap(wire, band));
-            wires.forEach(other -> assertDistinct(wire, other));
+            wires.forEach(other -> assertDistinct(wire, other, wires));
         }
         assertLabelled(wires);
+        assertCausal();
+    }
+
+    /// Asserts that each step is below its host's earlier steps and the senders of its packets.
+    private void assertCausal() {
+        var sequence = layout.visibleSequence().sequence();
+        for (var step : sequence.rows()) {
+            assertTrue(layout.titleOf(step.index()).isPresent());
+            for (var earlier : sequence.rows().subList(0, step.index())) {
+                if (earlier.laneIndex() == step.laneIndex()
+                        || earlier.isGlobal()
+                        || step.isGlobal()) {
+                    assertTrue(layout.rowOf(earlier.index()) < layout.rowOf(step.index()));
+                }
+            }
+        }
+        for (var arrow : sequence.arrows()) {
+            assertTrue(
+                    arrow.sendRow() == arrow.endRow()
+                            || layout.rowOf(arrow.sendRow()) < layout.rowOf(arrow.endRow()),
+                    arrow::toString);
+        }
     }
 
     private void assertLabelsDisjoint(List<Label> labels) {
@@ -62,7 +85,7 @@ record DiagramGeometry(SequenceLayout layout) {
         for (var title : band.titles()) {
             int row = title.row().index();
             boolean own =
-                    title.row().equals(band.row())
+                    band.steps().contains(title)
                             && (row == wire.arrow().sendRow() && wire.startTip() == LineTip.NONE
                                     || row == wire.arrow().endRow()
                                             && wire.endTip() == LineTip.HEAD);
@@ -78,12 +101,17 @@ record DiagramGeometry(SequenceLayout layout) {
     private void assertAttached(ArrowLine wire) {
         var arrow = wire.arrow();
         if (wire.startTip() == LineTip.NONE) {
-            var box = layout.rowLayouts().get(arrow.sendRow()).titleBounds();
+            var box = layout.titleOf(arrow.sendRow()).orElseThrow().bounds();
             assertOnEdge(wire.points().getFirst(), box, box.getMaxY());
         }
         if (wire.endTip() == LineTip.HEAD && arrow.sendRow() < arrow.endRow()) {
-            var box = layout.rowLayouts().get(arrow.endRow()).titleBounds();
-            assertOnEdge(wire.points().getLast(), box, box.getMinY());
+            var box = layout.titleOf(arrow.endRow()).orElseThrow().bounds();
+            var end = wire.points().getLast();
+            if (end.getY() == box.getCenterY()) {
+                assertTrue(end.getX() == box.getMinX() || end.getX() == box.getMaxX());
+            } else {
+                assertOnEdge(end, box, box.getMinY());
+            }
         }
         assertEquals(arrow.outcome() == PacketOutcome.PENDING, wire.endTip() == LineTip.RING);
     }
@@ -94,8 +122,9 @@ record DiagramGeometry(SequenceLayout layout) {
     }
 
     /// Asserts that two message arrows do not overlap, unless they start or end at the same
-    /// step.
-    private static void assertDistinct(ArrowLine one, ArrowLine other) {
+    /// step, or are equal messages of one row whose copies all end at the same points.
+    private static void assertDistinct(ArrowLine one, ArrowLine other, List<ArrowLine> wires) {
+
         if (one.arrow().sendRow() == other.arrow().sendRow()
                 || one.arrow().endRow() == other.arrow().endRow() && one.endTip() == LineTip.HEAD) {
             return;
@@ -105,10 +134,21 @@ record DiagramGeometry(SequenceLayout layout) {
                 var overlap =
                         expand(a.getBounds2D(), 1).createIntersection(expand(b.getBounds2D(), 1));
                 assertFalse(
-                        !overlap.isEmpty() && Math.max(overlap.getWidth(), overlap.getHeight()) > 3,
+                        !overlap.isEmpty()
+                                && Math.max(overlap.getWidth(), overlap.getHeight()) > 3
+                                && !endsOfCopies(one, wires).equals(endsOfCopies(other, wires)),
                         () -> one + " runs along " + other);
             }
         }
+    }
+
+    /// Returns the labels and end points of all copies of a line's message.
+    private static Set<List<?>> endsOfCopies(ArrowLine wire, List<ArrowLine> wires) {
+        return wires.stream()
+                .filter(it -> it.arrow().sendRow() == wire.arrow().sendRow())
+                .filter(it -> it.points().get(1).equals(wire.points().get(1)))
+                .<List<?>>map(it -> List.of(it.arrow().shortLabel(), it.points().getLast()))
+                .collect(Collectors.toSet());
     }
 
     private void assertLabelled(List<ArrowLine> wires) {

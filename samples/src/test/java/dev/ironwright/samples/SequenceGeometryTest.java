@@ -145,7 +145,7 @@ class SequenceGeometryTest {
                 arrows,
                 specificationRows,
                 OptionalInt.empty(),
-                new DiagramEvents(notes, List.of()));
+                DiagramEvents.NONE.withNotes(notes));
     }
 
     private static String text(SplittableRandom random, String name) {

@@ -12,7 +12,7 @@ import java.util.List;
 /// @param backgroundColour the colour inside a ring
 record ArrowLinePainter(Pen pen, Color colour, Color backgroundColour, double strokeWidth) {
 
-    private static final double CORNER_RADIUS = 6;
+    private static final double CORNER_RADIUS = 5;
 
     void drawLine(List<Point2D> corners, boolean isDashed) {
         var points = withRoundedCorners(corners);
@@ -32,9 +32,8 @@ record ArrowLinePainter(Pen pen, Color colour, Color backgroundColour, double st
         switch (tip) {
             case NONE -> {}
             case DOT -> pen.drawOval(new Pen.Bounds(x - 2, y - 2, 4, 4), colour, colour);
-            case RING ->
-                    pen.drawOval(new Pen.Bounds(x - 3.5, y - 3.5, 7, 7), backgroundColour, colour);
-            case BAR -> pen.drawLine(point(x - 5, y), point(x + 5, y), 2.5, false, colour);
+            case RING -> pen.drawOval(new Pen.Bounds(x - 3, y - 3, 6, 6), backgroundColour, colour);
+            case BAR -> pen.drawLine(point(x, y - 4), point(x, y + 4), 2.5, false, colour);
             case CROSS -> {
                 pen.drawLine(point(x - 4, y - 4), point(x + 4, y + 4), 2, false, colour);
                 pen.drawLine(point(x - 4, y + 4), point(x + 4, y - 4), 2, false, colour);
@@ -42,9 +41,9 @@ record ArrowLinePainter(Pen pen, Color colour, Color backgroundColour, double st
             case HEAD -> {
                 double angle = Math.atan2(previousPoint.getY() - y, previousPoint.getX() - x);
                 var leftCorner =
-                        point(x + 8 * Math.cos(angle - 0.48), y + 8 * Math.sin(angle - 0.48));
+                        point(x + 7 * Math.cos(angle - 0.48), y + 7 * Math.sin(angle - 0.48));
                 var rightCorner =
-                        point(x + 8 * Math.cos(angle + 0.48), y + 8 * Math.sin(angle + 0.48));
+                        point(x + 7 * Math.cos(angle + 0.48), y + 7 * Math.sin(angle + 0.48));
                 pen.fillPolygon(List.of(endPoint, leftCorner, rightCorner), colour);
             }
         }

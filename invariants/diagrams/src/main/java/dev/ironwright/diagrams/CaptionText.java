@@ -15,17 +15,12 @@ record CaptionText(String label, String remark, String details) {
     private static final int MAX_NAMED_MESSAGES = 2;
 
     /// Returns the text at the sending step.
-    static CaptionText atSender(
-            List<Route> routes, DeliveryStatus status, boolean isSelected, boolean isExport) {
+    static CaptionText atSender(List<Route> routes, DeliveryStatus status, boolean isExport) {
         var messages = Multimaps.index(routes, it -> it.arrow().label());
         var details =
                 messages.keySet().stream()
-                        .map(it -> (it + " " + status.remarkAtSender(messages.get(it))).strip())
+                        .map(it -> detailsAtSender(messages.get(it), status))
                         .collect(Collectors.joining("\n"));
-        if (isSelected) {
-            return new CaptionText(
-                    routes.getFirst().arrow().label(), status.remarkAtSender(routes), details);
-        }
         var labels =
                 messages.keySet().stream()
                         .map(it -> messages.get(it).getFirst().arrow().shortLabel())
@@ -39,19 +34,25 @@ record CaptionText(String label, String remark, String details) {
                 isExport
                         && routes.stream().map(it -> it.arrow().statusText()).distinct().count()
                                 == 1;
+        if (showsReason) {
+            return new CaptionText(label, status.remarkAtSender(routes), details);
+        }
+        // In a pane, the line of a partition or a grey lifeline already reports the fault.
+        boolean repeatsFault =
+                !isExport && routes.stream().anyMatch(it -> it.arrow().status().isFault());
         return new CaptionText(
-                label,
-                showsReason ? status.remarkAtSender(routes) : status.briefRemarkAtSender(routes),
-                details);
+                label, repeatsFault ? "" : status.briefRemarkAtSender(routes), details);
+    }
+
+    /// Returns one complete message, and the status of its copies.
+    static String detailsAtSender(List<Route> routes, DeliveryStatus status) {
+        return (routes.getFirst().arrow().label() + " " + status.remarkAtSender(routes)).strip();
     }
 
     /// Returns the text at the far end of a line that does not start at its sending step.
-    static CaptionText atReceiver(Route route, DeliveryStatus status, boolean isSelected) {
+    static CaptionText atReceiver(Route route, DeliveryStatus status) {
         var arrow = route.arrow();
         var remark = status.remarkAtReceiver(route);
-        return new CaptionText(
-                isSelected ? arrow.label() : arrow.shortLabel(),
-                remark,
-                (arrow.label() + " " + remark).strip());
+        return new CaptionText(arrow.shortLabel(), remark, (arrow.label() + " " + remark).strip());
     }
 }

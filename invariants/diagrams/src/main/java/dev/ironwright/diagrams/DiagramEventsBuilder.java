@@ -1,5 +1,6 @@
 package dev.ironwright.diagrams;
 
+import dev.ironwright.diagrams.DiagramEvents.CutSection;
 import dev.ironwright.diagrams.DiagramEvents.EventKind;
 import dev.ironwright.diagrams.DiagramEvents.EventNote;
 import dev.ironwright.diagrams.DiagramEvents.LifelineSection;
@@ -12,6 +13,7 @@ import dev.ironwright.protocols.HostId;
 import dev.ironwright.reports.Redeliveries;
 import dev.ironwright.reports.intervention.HostStatus;
 import dev.ironwright.reports.intervention.ManualExecution;
+import dev.ironwright.reports.intervention.NetworkCuts;
 import dev.ironwright.reports.intervention.UserInterventions;
 
 import java.util.ArrayList;
@@ -31,7 +33,10 @@ final class DiagramEventsBuilder {
             return DiagramEvents.NONE;
         }
         var sections = findSections(trace, _ -> UserInterventions.NONE);
-        return new DiagramEvents(statusNotes(trace, sections), sections);
+        return new DiagramEvents(
+                statusNotes(trace, sections),
+                sections,
+                findCuts(trace, _ -> UserInterventions.NONE));
     }
 
     /// Labels the sections that a step begins. An injected fault has a note across all lanes.
@@ -42,14 +47,12 @@ final class DiagramEventsBuilder {
                         trace.transitions().get(it.startRow() - 1).step()
                                 instanceof Step.Environmental)
                 .sorted(Comparator.comparingInt(LifelineSection::startRow))
-                .map(it -> {
-                    var kind =
-                            it.condition().kind() == HostStatus.Kind.DOWN
-                                    ? EventKind.DOWN
-                                    : EventKind.FAULT;
-                    return new EventNote(
-                            it.startRow(), it.laneIndex(), kind, it.condition().text());
-                })
+                .map(it ->
+                        new EventNote(
+                                it.startRow(),
+                                it.laneIndex(),
+                                EventKind.DOWN,
+                                it.condition().text()))
                 .toList();
     }
 
@@ -59,7 +62,7 @@ final class DiagramEventsBuilder {
         var notes = new ArrayList<>(roleNotes(trace, roleChanges));
         notes.addAll(faults.notes());
         notes.sort(Comparator.comparingInt(EventNote::rowIndex));
-        return new DiagramEvents(notes, faults.sections());
+        return faults.withNotes(notes);
     }
 
     private static List<EventNote> roleNotes(Trace trace, List<RoleChange> roleChanges) {
@@ -71,7 +74,8 @@ final class DiagramEventsBuilder {
                             change.stateIndex(),
                             hostIds.indexOf(change.host()),
                             EventKind.ROLE_CHANGE,
-                            change.describe()));
+                            change.describe(),
+                            "→ " + change.newRole()));
         }
         return notes;
     }
@@ -91,7 +95,10 @@ final class DiagramEventsBuilder {
         var sections = findSections(execution.trace(), execution.interventionsByState()::get);
         notes.addAll(statusNotes(execution.trace(), sections));
         notes.sort(Comparator.comparingInt(EventNote::rowIndex));
-        return new DiagramEvents(notes, sections);
+        return new DiagramEvents(
+                notes,
+                sections,
+                findCuts(execution.trace(), execution.interventionsByState()::get));
     }
 
     /// Adds a note to each step that receives a duplicate. The trace must omit no step.
@@ -110,7 +117,7 @@ final class DiagramEventsBuilder {
         }
         notes.addAll(events.notes());
         notes.sort(Comparator.comparingInt(EventNote::rowIndex));
-        return new DiagramEvents(notes, events.sections());
+        return events.withNotes(notes);
     }
 
     private static List<LifelineSection> findSections(
@@ -143,9 +150,31 @@ final class DiagramEventsBuilder {
         return sections;
     }
 
-    /// Returns the most severe fault that affects a host.
+    private static List<CutSection> findCuts(
+            Trace trace, IntFunction<UserInterventions> interventionsAt) {
+        var states = trace.states();
+        var sections = new ArrayList<CutSection>();
+        int startRow = 0;
+        var cuts = NetworkCuts.NONE;
+        for (int row = 0; row <= states.size(); row++) {
+            var next =
+                    row == states.size()
+                            ? NetworkCuts.NONE
+                            : NetworkCuts.of(states.get(row), interventionsAt.apply(row));
+            if (!next.equals(cuts)) {
+                if (!cuts.equals(NetworkCuts.NONE)) {
+                    sections.add(new CutSection(startRow, row, cuts));
+                }
+                cuts = next;
+                startRow = row;
+            }
+        }
+        return sections;
+    }
+
+    /// Returns why a host is down, if it is.
     private static Optional<HostStatus.Label> conditionOf(
             HostId host, GlobalState state, UserInterventions interventions) {
-        return HostStatus.of(host, state, interventions).faults().stream().findFirst();
+        return HostStatus.outagesOf(host, state, interventions).stream().findFirst();
     }
 }

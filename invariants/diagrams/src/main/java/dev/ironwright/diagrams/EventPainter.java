@@ -3,6 +3,7 @@ package dev.ironwright.diagrams;
 import dev.ironwright.diagrams.DiagramEvents.LifelineSection;
 import dev.ironwright.protocols.Colour;
 import dev.ironwright.reports.intervention.HostStatus;
+import dev.ironwright.reports.intervention.NetworkCuts;
 
 import java.awt.Color;
 import java.awt.geom.Point2D;
@@ -15,19 +16,18 @@ import java.util.List;
 record EventPainter(
         Pen pen, SequenceLayout layout, PictureColours colours, Rectangle2D visibleArea) {
     private static final double SECTION_WIDTH = 26;
-    private static final double CONDITION_FONT_SIZE = 9;
 
-    /// Shades the parts of the lifelines that are within an area of the layout.
+    /// Shades the lifelines of hosts that are down, within an area of the layout.
     void shadeLifelines(Rectangle2D layoutArea) {
         for (var section : sections()) {
-            double topY = bottomOfRow(section.startRow());
+            double topY = layout.bottomAfter(section.startRow());
             var shadedArea =
                     new Rectangle2D.Double(
                                     layout.grid().lifelineX(section.laneIndex())
                                             - SECTION_WIDTH / 2,
                                     topY,
                                     SECTION_WIDTH,
-                                    bottomOfRow(section.endRow()) - topY)
+                                    layout.bottomAfter(section.endRow()) - topY)
                             .createIntersection(layoutArea);
             if (!shadedArea.isEmpty()) {
                 SequenceDrawing.fillRectangle(
@@ -42,18 +42,23 @@ record EventPainter(
         }
     }
 
-    /// Names, in the header, the faults that continue from above the visible area.
-    void labelHostConditions() {
-        for (var section : sections()) {
-            if (bottomOfRow(section.startRow()) <= visibleArea.getY()
-                    && visibleArea.getY() < bottomOfRow(section.endRow())) {
-                var text = section.condition().text();
-                pen.drawText(
-                        text,
-                        new Point2D.Double(
-                                lifelineScreenX(section), SequenceLayout.HEADER_HEIGHT - 5),
-                        new Pen.TextStyle(CONDITION_FONT_SIZE, true, 0.5, colourOf(section)),
-                        text);
+    /// Draws the lines between the groups of a partition, and next to the ends of cut links.
+    void drawCuts() {
+        var grid = layout.grid();
+        var colour = colours.shadeOf(HostStatus.Kind.CUT.colour()).strongColour();
+        for (var section : layout.visibleSequence().sequence().events().cuts()) {
+            double topY = Math.max(layout.bottomAfter(section.startRow()), visibleArea.getY());
+            double bottomY = Math.min(layout.bottomAfter(section.endRow()), visibleArea.getMaxY());
+            for (var line : topY < bottomY ? section.cuts().lines() : List.<NetworkCuts.Line>of()) {
+                double distance = grid.laneSpacing() * (line.isPartition() ? 0.5 : 0.4);
+                double x =
+                        grid.lifelineX(line.host()) + line.side() * distance - visibleArea.getX();
+                pen.drawLine(
+                        new Point2D.Double(x, toScreenY(topY)),
+                        new Point2D.Double(x, toScreenY(bottomY)),
+                        line.isPartition() ? 2 : 1.5,
+                        !line.isPartition(),
+                        colour);
             }
         }
     }
@@ -79,10 +84,10 @@ record EventPainter(
             } else {
                 pen.drawRoundedBox(
                         new Pen.Bounds(
-                                bounds.getX() - visibleArea.getX() - 3,
-                                topY - 2,
-                                bounds.getWidth() + 6,
-                                bounds.getHeight() + 4),
+                                bounds.getX() - visibleArea.getX() - 2,
+                                topY,
+                                bounds.getWidth() + 4,
+                                bounds.getHeight()),
                         shade.paleColour(),
                         shade.paleColour());
             }
@@ -103,16 +108,6 @@ record EventPainter(
 
     private Color colourOf(LifelineSection section) {
         return colours.shadeOf(section.condition().kind().colour()).strongColour();
-    }
-
-    private double bottomOfRow(int rowIndex) {
-        return rowIndex < layout.rowLayouts().size()
-                ? layout.rowLayouts().get(rowIndex).bottomY()
-                : layout.height();
-    }
-
-    private double lifelineScreenX(LifelineSection section) {
-        return layout.grid().lifelineX(section.laneIndex()) - visibleArea.getX();
     }
 
     private double toScreenY(double layoutY) {

@@ -19,12 +19,16 @@ record LabelPlacer(LaneGrid grid, int maxLines) {
     /// The font size of titles and labels.
     static final double FONT_SIZE = 11;
 
-    private static final double LINE_HEIGHT = 14;
+    static final double LINE_HEIGHT = 13;
+
+    /// The least distance between two texts on one line.
+    static final double LABEL_GAP = 7;
+
     private static final double PADDING = 4;
-    private static final double VERTICAL_PADDING = 2;
-    private static final double TITLE_CLEARANCE = 8;
+    private static final double VERTICAL_PADDING = 1;
+    private static final double TITLE_CLEARANCE = 5;
     private static final double LABEL_CLEARANCE = 5;
-    private static final double REMARK_GAP = 8;
+    private static final double REMARK_GAP = 3;
 
     /// Longer lines of text are hard to associate with their arrow.
     private static final double MAX_TEXT_WIDTH = 560;
@@ -42,6 +46,10 @@ record LabelPlacer(LaneGrid grid, int maxLines) {
 
         HorizontalSpan extendedTo(double x) {
             return new HorizontalSpan(Math.min(left, x), Math.max(right, x));
+        }
+
+        boolean isNear(HorizontalSpan other, double distance) {
+            return left < other.right + distance && other.left < right + distance;
         }
 
         /// Returns the x coordinate closest to `preferredLeft` at which a box of the given
@@ -77,7 +85,7 @@ record LabelPlacer(LaneGrid grid, int maxLines) {
         }
         double x = grid.lifelineX(row.laneIndex());
         var freeSpan = freeSpans.stream().filter(it -> it.right >= x).findFirst().orElseThrow();
-        double maxHalfWidth = grid.laneSpacing() - TITLE_CLEARANCE;
+        double maxHalfWidth = grid.laneSpacing() - LABEL_GAP;
         var span =
                 new HorizontalSpan(
                         Math.max(freeSpan.left, x - maxHalfWidth),
@@ -108,53 +116,62 @@ record LabelPlacer(LaneGrid grid, int maxLines) {
     /// @param statusRemark the delivery status, or an empty string
     /// @param arrowSpan the extent of the horizontal line
     /// @param senderX the point of the line at which the message starts
-    Label placeCaption(
+    /// @return empty if no free span is near the line
+    Optional<Label> placeCaption(
             String text,
             String statusRemark,
             double topY,
             HorizontalSpan arrowSpan,
             double senderX,
-            Collection<Double> verticalLineXs) {
-        Comparator<Label> byCost =
-                Comparator.comparingDouble(label -> placementCost(label, arrowSpan, senderX));
-        return freeSpans(pageSpan(), verticalLineXs, LABEL_CLEARANCE).stream()
-                .filter(freeSpan ->
-                        freeSpan.right > arrowSpan.left - grid.laneSpacing() / 2
-                                && freeSpan.left < arrowSpan.right + grid.laneSpacing() / 2)
+            List<HorizontalSpan> freeSpans) {
+        return freeSpans.stream()
+                .filter(freeSpan -> freeSpan.isNear(arrowSpan, grid.laneSpacing() / 2))
                 .map(freeSpan ->
-                        placeCaption(text, statusRemark, topY, freeSpan, arrowSpan, senderX))
-                .min(byCost)
-                .orElseThrow();
+                        wrapCaption(text, statusRemark, topY, freeSpan, arrowSpan, senderX))
+                .min(Comparator.comparingDouble(label -> placementCost(label, arrowSpan, senderX)));
     }
 
     /// Places a label on one line to the left or right of a step's title, if it fits there.
     ///
     /// @param occupied the title, together with any label that is already next to it
     /// @param arrowSpan the extent of the line that the label must be above or adjacent to
+    /// @param gap the interval around the title that other titles and their labels leave free
     Optional<Label> placeNextTo(
             Rectangle2D occupied,
             String text,
             String remark,
             HorizontalSpan arrowSpan,
+            HorizontalSpan gap,
             Collection<Double> verticalLineXs) {
-        var left = new HorizontalSpan(pageSpan().left, occupied.getMinX() - TITLE_CLEARANCE);
-        var right = new HorizontalSpan(occupied.getMaxX() + TITLE_CLEARANCE, pageSpan().right);
+        var left = new HorizontalSpan(gap.left, occupied.getMinX() - LABEL_GAP);
+        var right = new HorizontalSpan(occupied.getMaxX() + LABEL_GAP, gap.right);
+        var title = new HorizontalSpan(occupied.getMinX(), occupied.getMaxX());
         double x = occupied.getCenterX();
-        double topY = occupied.getMaxY() - LINE_HEIGHT;
+        double topY = occupied.getMaxY() - LINE_HEIGHT - VERTICAL_PADDING;
+        double width = TextWidth.inPixels(text, FONT_SIZE);
         return Stream.of(right, left)
                 .flatMap(side -> freeSpans(side, verticalLineXs, LABEL_CLEARANCE).stream())
-                .map(span -> placeCaption(text, remark, topY, span, arrowSpan, x))
+                .filter(span -> span.width() >= width)
+                .filter(span ->
+                        span.isNear(arrowSpan, -2 * LINE_HEIGHT) || span.isNear(title, LINE_HEIGHT))
+                .map(span -> wrapCaption(text, remark, topY, span, arrowSpan, x))
                 .filter(label -> label.bounds().getHeight() < 2 * LINE_HEIGHT)
-                .filter(label ->
-                        label.bounds().getMinX() + 2 * LINE_HEIGHT < arrowSpan.right
-                                        && label.bounds().getMaxX() - 2 * LINE_HEIGHT
-                                                > arrowSpan.left
-                                || occupied.intersects(
-                                        label.bounds().getX() - LINE_HEIGHT,
-                                        topY,
-                                        label.bounds().getWidth() + 2 * LINE_HEIGHT,
-                                        LINE_HEIGHT))
                 .min(Comparator.comparingDouble(label -> placementCost(label, arrowSpan, x)));
+    }
+
+    /// Returns the intervals of a band that vertical lines and other labels leave free.
+    List<HorizontalSpan> freeSpans(Collection<Double> verticalLineXs, List<Rectangle2D> labels) {
+        var spans = new ArrayList<HorizontalSpan>();
+        double left = pageSpan().left;
+        for (var label :
+                labels.stream().sorted(Comparator.comparingDouble(Rectangle2D::getX)).toList()) {
+            var gap = new HorizontalSpan(left, label.getMinX() - LABEL_GAP);
+            spans.addAll(freeSpans(gap, verticalLineXs, LABEL_CLEARANCE));
+            left = label.getMaxX() + LABEL_GAP;
+        }
+        var rest = new HorizontalSpan(left, pageSpan().right);
+        spans.addAll(freeSpans(rest, verticalLineXs, LABEL_CLEARANCE));
+        return spans;
     }
 
     /// Returns the cost of a label position. It favours few text lines, then a position above
@@ -177,7 +194,7 @@ record LabelPlacer(LaneGrid grid, int maxLines) {
                 + Math.min(LINE_HEIGHT / 2, Math.abs(bounds.getCenterX() - senderX) / 100);
     }
 
-    private Label placeCaption(
+    private Label wrapCaption(
             String messageLabel,
             String statusRemark,
             double topY,

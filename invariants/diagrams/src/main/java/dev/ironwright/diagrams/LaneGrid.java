@@ -15,7 +15,7 @@ record LaneGrid(
     static final int TRACKS_PER_LANE = 3;
 
     private static final double FIRST_TRACK_OFFSET = 16;
-    private static final double TRACK_GAP = 6;
+    private static final double TRACK_GAP = 8;
     private static final double MIN_MARGIN = 38;
 
     /// Margins grow only after the lifelines are this far apart.

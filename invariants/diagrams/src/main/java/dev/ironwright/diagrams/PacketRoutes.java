@@ -50,6 +50,7 @@ final class PacketRoutes {
     }
 
     private final SequenceDiagram sequence;
+    private final StepRows rows;
     private final SetMultimap<ArrowOrigin, MessageKey> labelsByOrigin = HashMultimap.create();
     private final ListMultimap<Integer, Route> routesByStartRow = ArrayListMultimap.create();
     private final ListMultimap<Integer, Route> routesByEndRow = ArrayListMultimap.create();
@@ -57,23 +58,24 @@ final class PacketRoutes {
     /// For each lane and track, the row at which the latest arrow on it ends.
     private final int[][] trackEndRows;
 
-    PacketRoutes(SequenceDiagram sequence) {
+    PacketRoutes(SequenceDiagram sequence, StepRows rows) {
+        this.rows = rows;
         this.sequence = sequence;
         trackEndRows = new int[sequence.lanes().size()][LaneGrid.TRACKS_PER_LANE + 1];
         sequence.arrows()
                 .forEach(arrow ->
                         labelsByOrigin.put(
-                                new ArrowOrigin(arrow.sendRow(), arrow.senderLane()),
+                                new ArrowOrigin(startRow(arrow), arrow.senderLane()),
                                 new MessageKey(arrow)));
         int lastRowIndex = sequence.rows().size() - 1;
         var arrows = new ArrayList<>(sequence.arrows());
-        arrows.sort(Comparator.comparingInt(Arrow::sendRow).thenComparingInt(Arrow::endRow));
+        arrows.sort(Comparator.comparingInt(this::startRow).thenComparingInt(this::endRow));
         for (var arrow : arrows) {
             var route = chooseRoute(arrow);
             if (route.kind != RouteKind.INCOMING) {
                 routesByStartRow.put(Math.min(arrow.sendRow(), lastRowIndex), route);
             }
-            if (route.kind == RouteKind.INCOMING || route.kind == RouteKind.SPLIT) {
+            if (route.kind != RouteKind.PENDING && route.kind != RouteKind.OUTGOING) {
                 routesByEndRow.put(arrow.endRow(), route);
             }
         }
@@ -108,7 +110,22 @@ final class PacketRoutes {
 
     /// Returns the arrows that end in a row without a line from their sending step.
     List<Route> routesEnteringRow(int rowIndex) {
-        return routesByEndRow.get(rowIndex);
+        return routesEndingAt(rowIndex).stream()
+                .filter(route -> route.kind != RouteKind.CONNECTED)
+                .toList();
+    }
+
+    /// Returns the arrows of the packets that a step receives or loses.
+    List<Route> routesEndingAt(int stepIndex) {
+        return routesByEndRow.get(stepIndex);
+    }
+
+    private int startRow(Arrow arrow) {
+        return rows.rowOf(arrow.sendRow());
+    }
+
+    private int endRow(Arrow arrow) {
+        return rows.rowOf(arrow.endRow());
     }
 
     private Route chooseRoute(Arrow arrow) {
@@ -122,15 +139,15 @@ final class PacketRoutes {
                                     != arrow.receiverLane();
             return new Route(arrow, isOutgoing ? RouteKind.OUTGOING : RouteKind.INCOMING, 0);
         }
-        if (arrow.endRow() - arrow.sendRow() <= MAX_ARROW_ROW_SPAN) {
+        if (endRow(arrow) - startRow(arrow) <= MAX_ARROW_ROW_SPAN) {
             var endRowByTrack = trackEndRows[arrow.receiverLane()];
             for (int trackIndex = isLifelineFree(arrow) ? 0 : 1;
                     trackIndex < endRowByTrack.length;
                     trackIndex++) {
                 // Packets that the same step reads share a track.
-                if (endRowByTrack[trackIndex] <= arrow.sendRow()
-                        || endRowByTrack[trackIndex] == arrow.endRow()) {
-                    endRowByTrack[trackIndex] = arrow.endRow();
+                if (endRowByTrack[trackIndex] <= startRow(arrow)
+                        || endRowByTrack[trackIndex] == endRow(arrow)) {
+                    endRowByTrack[trackIndex] = endRow(arrow);
                     return new Route(arrow, RouteKind.CONNECTED, trackIndex);
                 }
             }
@@ -139,17 +156,19 @@ final class PacketRoutes {
     }
 
     private boolean isLifelineFree(Arrow arrow) {
-        // A loop can return to the lifeline unless the step's next message starts there.
+        // A packet to its sender can follow the lifeline unless the step's next message starts
+        // there.
         boolean isSingleSelfSend =
                 arrow.senderLane() == arrow.receiverLane()
                         && labelsByOrigin
-                                        .get(new ArrowOrigin(arrow.sendRow(), arrow.senderLane()))
+                                        .get(new ArrowOrigin(startRow(arrow), arrow.senderLane()))
                                         .size()
                                 == 1;
-        for (int rowIndex = arrow.sendRow() + (isSingleSelfSend ? 1 : 0);
-                rowIndex < arrow.endRow();
+        for (int rowIndex = startRow(arrow) + (isSingleSelfSend ? 1 : 0);
+                rowIndex < endRow(arrow);
                 rowIndex++) {
-            if (sequence.rows().get(rowIndex).laneIndex() == arrow.receiverLane()
+            if (rows.stepsIn(rowIndex).stream()
+                            .anyMatch(it -> it.laneIndex() == arrow.receiverLane())
                     || labelsByOrigin.containsKey(
                             new ArrowOrigin(rowIndex, arrow.receiverLane()))) {
                 return false;

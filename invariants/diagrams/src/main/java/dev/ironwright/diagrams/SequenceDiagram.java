@@ -34,7 +34,17 @@ public record SequenceDiagram(
     ///
     /// @param laneIndex the lane of the acting host; -1 for the initial state and for environment
     ///   steps
-    public record DiagramRow(int index, int laneIndex, String title) {
+    /// @param isGlobal whether other hosts may depend on the step without receiving its packets,
+    ///   as they do on a write to the shared variables
+    public record DiagramRow(int index, int laneIndex, String title, boolean isGlobal) {
+        public DiagramRow {
+            isGlobal |= laneIndex < 0;
+        }
+
+        public DiagramRow(int index, int laneIndex, String title) {
+            this(index, laneIndex, title, false);
+        }
+
         /// Returns the name of the step's action, or empty if the step belongs to no lane.
         public Optional<String> actionName() {
             return laneIndex < 0
@@ -154,7 +164,7 @@ public record SequenceDiagram(
                                 row.index(), -1, DiagramEvents.EventKind.FAULT, text));
             }
         }
-        return withEvents(new DiagramEvents(notes, events.sections()));
+        return withEvents(events.withNotes(notes));
     }
 
     SequenceDiagram withEvents(DiagramEvents newEvents) {

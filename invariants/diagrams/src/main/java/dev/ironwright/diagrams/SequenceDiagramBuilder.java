@@ -15,6 +15,7 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.PairAction;
 import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.reports.CallFormatter;
@@ -157,9 +158,12 @@ public final class SequenceDiagramBuilder {
                 rowIndex == 1 ? trace.initial() : trace.transitions().get(rowIndex - 2).after();
         switch (transition.step()) {
             case Step.Taken(var host, var action, var receivedPacket, var packetsSent) -> {
-                rows.add(
-                        new DiagramRow(
-                                rowIndex, hostIds.indexOf(host), callFormatter.formatCall(action)));
+                boolean isGlobal =
+                        omitsSteps
+                                || action instanceof PairAction
+                                || !stateBefore.shared().equals(transition.after().shared());
+                var title = callFormatter.formatCall(action);
+                rows.add(new DiagramRow(rowIndex, hostIds.indexOf(host), title, isGlobal));
                 receivedPacket.ifPresent(packet -> recordReceive(rowIndex, packet));
                 if (findsQuorums) {
                     addQuorumArrows(rowIndex, stateBefore, transition.step());
@@ -173,7 +177,10 @@ public final class SequenceDiagramBuilder {
             case Step.Shared(var action) ->
                     rows.add(
                             new DiagramRow(
-                                    rowIndex, hostIds.size(), callFormatter.formatCall(action)));
+                                    rowIndex,
+                                    hostIds.size(),
+                                    callFormatter.formatCall(action),
+                                    true));
             case Step.Drop(var packet, var queuePosition) -> {
                 rows.add(new DiagramRow(rowIndex, -1, "the network loses a packet"));
                 oldestInFlight(packet, queuePosition)
@@ -191,7 +198,8 @@ public final class SequenceDiagramBuilder {
                             new DiagramRow(
                                     rowIndex,
                                     hostIds.indexOf(host),
-                                    HostStatus.clockText(host, transition.after())));
+                                    HostStatus.clockText(host, transition.after()),
+                                    true));
             case Step.Environmental environmentStep ->
                     rows.add(new DiagramRow(rowIndex, -1, environmentStep.words()));
         }

@@ -22,7 +22,7 @@ import java.util.List;
 /// names and state numbers are drawn at the edges of every area.
 ///
 /// @param visibleArea the visible rectangle, in the layout's coordinates
-/// @param selectedRow the highlighted row, or -1
+/// @param selectedRow the highlighted step, as an index of the visible steps, or -1
 /// @param firstDivergingRow the first row that differs from another trace, or -1
 public record SequenceDrawing(
         SequenceLayout layout,
@@ -70,6 +70,7 @@ public record SequenceDrawing(
         visibleRows.forEach(rowLayout -> drawRowBackground(pen, rowLayout, width()));
         var eventPainter = new EventPainter(pen, layout, colours, visibleArea);
         eventPainter.shadeLifelines(visibleArea);
+        eventPainter.drawCuts();
         drawLifelines(pen);
         visibleRows.forEach(eventPainter::drawNotes);
         drawDivergenceLine(pen);
@@ -92,7 +93,6 @@ public record SequenceDrawing(
                                 toScreenY(row.bottomY()),
                                 SequenceLayout.REPEATED_NAMES_HEIGHT));
         drawHostNames(pen, HEADER_HEIGHT, HEADER_HEIGHT);
-        eventPainter.labelHostConditions();
     }
 
     private SequenceDiagram sequence() {
@@ -100,7 +100,7 @@ public record SequenceDrawing(
     }
 
     private boolean isErrorRow(int rowIndex) {
-        return layout.visibleSequence().endsInError() && rowIndex == layout.rowLayouts().size() - 1;
+        return layout.visibleSequence().endsInError() && rowIndex == sequence().rows().size() - 1;
     }
 
     private boolean isSelected(Arrow arrow) {
@@ -119,6 +119,14 @@ public record SequenceDrawing(
         return colours.roleColour(sequence().lanes().get(laneIndex).roleIndex());
     }
 
+    /// Returns the step that represents a row: the selected one if it is there, or else the first.
+    private int leadingStep(RowLayout row) {
+        int firstStep = row.row().index();
+        return selectedRow >= 0 && layout.rowOf(selectedRow) == layout.rowOf(firstStep)
+                ? selectedRow
+                : firstStep;
+    }
+
     private Color rowBackgroundColour(int rowIndex) {
         if (isErrorRow(rowIndex)) {
             return colours.tint(errorColour(), rowIndex == selectedRow ? 0.16 : 0.1);
@@ -132,7 +140,7 @@ public record SequenceDrawing(
     }
 
     private void drawRowBackground(Pen pen, RowLayout rowLayout, double width) {
-        var colour = rowBackgroundColour(rowLayout.row().index());
+        var colour = rowBackgroundColour(leadingStep(rowLayout));
         if (!colour.equals(colours.backgroundColour())) {
             fillRectangle(
                     pen,
@@ -161,8 +169,9 @@ public record SequenceDrawing(
     }
 
     private void drawDivergenceLine(Pen pen) {
-        if (firstDivergingRow >= 0 && firstDivergingRow < layout.rowLayouts().size()) {
-            double lineY = toScreenY(layout.rowLayouts().get(firstDivergingRow).topY());
+        if (firstDivergingRow >= 0 && firstDivergingRow < sequence().rows().size()) {
+            double lineY =
+                    toScreenY(layout.rowLayouts().get(layout.rowOf(firstDivergingRow)).topY());
             pen.drawLine(
                     point(0, lineY),
                     point(width(), lineY),
@@ -177,7 +186,7 @@ public record SequenceDrawing(
             fillRectangle(
                     pen,
                     screenBoundsOf(caption.label()),
-                    rowBackgroundColour(rowLayout.row().index()));
+                    rowBackgroundColour(leadingStep(rowLayout)));
             // The margin covers the antialiased edge of the label's background.
             var labelBounds = caption.label().bounds();
             eventPainter.shadeLifelines(
@@ -244,10 +253,12 @@ public record SequenceDrawing(
         var colour = isErrorRow(rowIndex) ? errorColour() : roleColour(title.row().laneIndex());
         pen.drawRoundedBox(
                 screenBoundsOf(title.label()),
-                colours.tint(colour, rowIndex == selectedRow ? 0.28 : 0.14),
+                colours.tint(colour, rowIndex == selectedRow ? 1 : 0.14),
                 colours.tint(colour, rowIndex == selectedRow ? 1 : 0.7));
         var bounds = title.label().bounds();
-        var textStyle = new Pen.TextStyle(LabelPlacer.FONT_SIZE, false, 0.5, colours.textColour());
+        var textColour =
+                rowIndex == selectedRow ? colours.backgroundColour() : colours.textColour();
+        var textStyle = new Pen.TextStyle(LabelPlacer.FONT_SIZE, false, 0.5, textColour);
         for (var textRun : title.label().textRuns()) {
             var position = point(toScreenX(bounds.getCenterX()), toScreenY(textRun.y()));
             pen.drawText(textRun.text(), position, textStyle, title.label().text());
@@ -279,7 +290,7 @@ public record SequenceDrawing(
             visibleRows.forEach(rowLayout -> drawRowBackground(pen, rowLayout, gutterWidth - 2));
         }
         for (var rowLayout : visibleRows) {
-            int rowIndex = rowLayout.row().index();
+            int rowIndex = leadingStep(rowLayout);
             var colour =
                     isErrorRow(rowIndex)
                             ? errorColour()
@@ -294,7 +305,10 @@ public record SequenceDrawing(
                                 rowLayout.bottomY() - rowLayout.topY()),
                         colour);
             }
-            var stepNumberText = layout.visibleSequence().stepNumberText(rowIndex);
+            boolean standsForOthers = rowIndex != selectedRow && rowLayout.steps().size() > 1;
+            var stepNumberText =
+                    layout.visibleSequence().stepNumberText(rowIndex)
+                            + (standsForOthers ? "+" : "");
             var textStyle =
                     new Pen.TextStyle(
                             LabelPlacer.FONT_SIZE,
@@ -303,7 +317,9 @@ public record SequenceDrawing(
                             colour);
             pen.drawText(
                     stepNumberText,
-                    point(gutterWidth - 6, toScreenY(rowLayout.titleBounds().getCenterY())),
+                    point(
+                            gutterWidth - (standsForOthers ? -1 : 6),
+                            toScreenY(rowLayout.titleBounds().getCenterY())),
                     textStyle,
                     stepNumberText);
         }
@@ -316,7 +332,7 @@ public record SequenceDrawing(
             return;
         }
         double bottomY = toScreenY(layout.rowLayouts().getLast().bottomY());
-        int firstRow = sequence().loopStartRow().orElseThrow() + 1;
+        int firstRow = layout.rowOf(sequence().loopStartRow().orElseThrow() + 1);
         if (firstRow < layout.rowLayouts().size()) {
             double loopTopY = toScreenY(layout.rowLayouts().get(firstRow).topY()) + 5;
             var loopArrow =
@@ -364,7 +380,7 @@ public record SequenceDrawing(
                         new Pen.TextStyle(HOST_NAME_FONT_SIZE, true, 0.5, roleColour(laneIndex));
                 pen.drawText(
                         abbreviateHostName(hostName, maxWidth - 4),
-                        point(lifelineX, bottomY - 0.6 * height),
+                        point(lifelineX, bottomY - 0.5 * height),
                         textStyle,
                         hostName);
             }

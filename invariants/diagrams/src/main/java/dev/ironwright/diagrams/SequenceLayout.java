@@ -14,14 +14,15 @@ import java.util.stream.Stream;
 
 /// The geometry of a sequence diagram, shared by the window and all image exports.
 ///
-/// A label is next to its step if it fits there, and otherwise has a horizontal band of its own.
+/// In a pane, independent steps share a row; see [StepRows]. An export has one step per row.
+/// A label is next to its step if it fits there, and otherwise in a horizontal band below it.
 /// It is wrapped to fit between the arrows that cross that band.
 /// Text therefore never overlaps other text or an arrow.
 /// Coordinates are in pixels, and `y` is 0 at the top of the first row, below the header.
 public final class SequenceLayout {
 
     /// The height of the header, which holds the names of the hosts.
-    public static final double HEADER_HEIGHT = 28;
+    public static final double HEADER_HEIGHT = 20;
 
     /// The font size of the names in the header.
     static final double HOST_NAME_FONT_SIZE = 12;
@@ -35,13 +36,6 @@ public final class SequenceLayout {
     /// Evenly spaced positions for the lifelines.
     public record Columns(double firstX, double spacing) {}
 
-    /// What a pane requests of a layout, in addition to its width.
-    ///
-    /// @param detailedRow the row that shows complete messages and reasons, or -1
-    public record PaneOptions(int detailedRow, Optional<Columns> columns) {
-        public static final PaneOptions NONE = new PaneOptions(-1, Optional.empty());
-    }
-
     /// A line of text, positioned by its left edge and vertical centre.
     ///
     /// @param isStatusRemark whether it is a delivery status rather than text from the model
@@ -53,7 +47,13 @@ public final class SequenceLayout {
     public record Label(String text, Rectangle2D bounds, List<TextRun> textRuns) {}
 
     /// The title of a step, in a box on its lifeline unless it belongs to no host.
-    public record StepTitle(DiagramRow row, Label label) {}
+    ///
+    /// @param details the complete messages that the step sends and receives, and their outcomes
+    public record StepTitle(DiagramRow row, Label label, String details) {
+        public Rectangle2D bounds() {
+            return label.bounds();
+        }
+    }
 
     /// The label of one message, and the arrows of its copies.
     ///
@@ -82,7 +82,7 @@ public final class SequenceLayout {
 
     /// One row of the diagram.
     ///
-    /// @param titles the step, followed by the specification's step if there is one
+    /// @param titles the steps in order, followed by the specification's step if there is one
     /// @param arrowLines the lines that end in this row
     public record RowLayout(
             double topY,
@@ -92,11 +92,18 @@ public final class SequenceLayout {
             List<ArrowLine> arrowLines,
             List<PlacedNote> notes) {
 
+        /// Returns the first step.
         public DiagramRow row() {
             return titles.getFirst().row();
         }
 
-        /// Returns the bounds of the step's title.
+        /// Returns the titles of the trace's own steps.
+        public List<StepTitle> steps() {
+            boolean hasSpecification = titles.getLast().row().index() == row().index();
+            return hasSpecification ? titles.subList(0, 1) : titles;
+        }
+
+        /// Returns the bounds of the first step's title.
         public Rectangle2D titleBounds() {
             return titles.getFirst().label().bounds();
         }
@@ -112,14 +119,16 @@ public final class SequenceLayout {
     private final VisibleSequence visibleSequence;
     private final LaneGrid grid;
     private final boolean isExport;
+    private final StepRows stepRows;
     private final List<RowLayout> rowLayouts;
 
     private SequenceLayout(
             VisibleSequence visibleSequence,
             double width,
             double laneSpacing,
-            Optional<PaneOptions> pane) {
-        isExport = pane.isEmpty();
+            Optional<Columns> columns,
+            boolean isExport) {
+        this.isExport = isExport;
         this.visibleSequence = visibleSequence;
         var lanes = visibleSequence.sequence().lanes();
         double lastNameWidth =
@@ -133,25 +142,26 @@ public final class SequenceLayout {
                         width,
                         laneSpacing,
                         lastNameWidth);
-        grid =
-                pane.flatMap(PaneOptions::columns)
-                        .flatMap(columns -> evenGrid.alignedWith(columns, width, laneSpacing))
-                        .orElse(evenGrid);
-        int detailedRow = pane.orElse(PaneOptions.NONE).detailedRow();
+        grid = columns.flatMap(it -> evenGrid.alignedWith(it, width, laneSpacing)).orElse(evenGrid);
+        stepRows =
+                isExport
+                        ? StepRows.unshared(visibleSequence.sequence())
+                        : StepRows.shared(visibleSequence);
         rowLayouts =
-                new SequenceRowLayouter(visibleSequence, grid, isExport, detailedRow).layOutRows();
+                new SequenceRowLayouter(visibleSequence, stepRows, grid, isExport).layOutRows();
     }
 
     /// Lays out a diagram for a pane. The result is wider than the pane only if its text would
     /// otherwise be unreadable.
     public static SequenceLayout fittedToWidth(VisibleSequence visibleSequence, double width) {
-        return fittedToWidth(visibleSequence, width, PaneOptions.NONE);
+        return fittedToWidth(visibleSequence, width, Optional.empty());
     }
 
+    /// Lays out a diagram for a pane, with its lifelines at given positions if there is room.
     public static SequenceLayout fittedToWidth(
-            VisibleSequence visibleSequence, double width, PaneOptions options) {
-        double laneSpacing = Math.clamp(maxTextWidth(visibleSequence.sequence()) / 5, 68, 104);
-        return new SequenceLayout(visibleSequence, width, laneSpacing, Optional.of(options));
+            VisibleSequence visibleSequence, double width, Optional<Columns> columns) {
+        double laneSpacing = Math.clamp(maxTextWidth(visibleSequence.sequence()) / 5, 72, 96);
+        return new SequenceLayout(visibleSequence, width, laneSpacing, columns, false);
     }
 
     /// Lays out a diagram at the width that suits its text.
@@ -172,7 +182,8 @@ public final class SequenceLayout {
                 visibleSequence,
                 Math.ceil(gutterWidth(visibleSequence) + laneCount * laneSpacing),
                 laneSpacing - 1,
-                Optional.empty());
+                Optional.empty(),
+                true);
     }
 
     private static double maxTextWidth(SequenceDiagram sequence) {
@@ -210,6 +221,26 @@ public final class SequenceLayout {
 
     public List<RowLayout> rowLayouts() {
         return rowLayouts;
+    }
+
+    /// Returns the index in [#rowLayouts] of the row that holds a visible step.
+    public int rowOf(int step) {
+        return stepRows.rowOf(step);
+    }
+
+    /// Returns the title of a visible step, or empty if there is no such step.
+    public Optional<StepTitle> titleOf(int step) {
+        return step < 0 || rowOf(step) >= rowLayouts.size()
+                ? Optional.empty()
+                : rowLayouts.get(rowOf(step)).titles().stream()
+                        .filter(title -> title.row().index() == step)
+                        .findFirst();
+    }
+
+    /// Returns the lower edge of the rows of a step and all its predecessors.
+    double bottomAfter(int step) {
+        int row = stepRows.lastRowUpTo(step);
+        return row < rowLayouts.size() ? rowLayouts.get(row).bottomY() : height();
     }
 
     public double width() {

@@ -66,7 +66,8 @@ public record VisibleSequence(
                                         new SequenceDiagram.DiagramRow(
                                                 newIndexByRow[row.index()],
                                                 row.laneIndex(),
-                                                row.title()))
+                                                row.title(),
+                                                row.isGlobal()))
                                 .toList();
         return new VisibleSequence(
                 new SequenceDiagram(

@@ -57,12 +57,12 @@ class SequenceExportTest {
     @Tag("integration")
     @Test
     void pdfHasEveryStepOnceAndTheHostsOnEveryPage() throws IOException {
-        var export = PdfExporter.export(pages(pingPong(60, "Ball"), PdfExporter.pageHeight(400)));
+        var export = PdfExporter.export(pages(pingPong(90, "Ball"), PdfExporter.pageHeight(400)));
         assertEquals(List.of(), export.warnings());
         try (var document = Loader.loadPDF(export.fileContents().getFirst())) {
             assertTrue(document.getNumberOfPages() > 2);
             var stripper = new PDFTextStripper();
-            assertEquals(upTo(60), hits(stripper.getText(document)));
+            assertEquals(upTo(90), hits(stripper.getText(document)));
             for (int page = 1; page <= document.getNumberOfPages(); page++) {
                 stripper.setStartPage(page);
                 stripper.setEndPage(page);
@@ -73,7 +73,7 @@ class SequenceExportTest {
 
     @Test
     void multiPagePngExportWritesOneNumberedFilePerPage() {
-        var export = PngExporter.export(pages(pingPong(20, "Ball"), 400));
+        var export = PngExporter.export(pages(pingPong(30, "Ball"), 400));
         var file = Path.of("v1.2.png");
         assertEquals(
                 List.of(file, Path.of("v1.2-2.png"), Path.of("v1.2-3.png")),

@@ -54,13 +54,25 @@ public final class Buttons {
     /// Shows a control's accessible help as a tooltip. The tooltip is created on the first
     /// hover, because each is a window and many of them would delay the first frame.
     public static void showHelpOnHover(Control control) {
-        control.hoverProperty()
-                .subscribe(isHovered -> {
+        Runnable update =
+                () -> {
                     var helpText = control.getAccessibleHelp();
-                    if (isHovered && control.getTooltip() == null && helpText != null) {
+                    var tooltip = control.getTooltip();
+                    if (helpText == null) {
+                        control.setTooltip(null);
+                    } else if (tooltip != null) {
+                        tooltip.setText(helpText);
+                    } else if (control.isHover()) {
                         control.setTooltip(createTooltip(helpText));
                     }
+                };
+        control.hoverProperty()
+                .subscribe(isHovered -> {
+                    if (isHovered && control.getTooltip() == null) {
+                        update.run();
+                    }
                 });
+        control.accessibleHelpProperty().subscribe((_, _) -> update.run());
     }
 
     public static Tooltip createTooltip(String text) {

@@ -65,6 +65,15 @@ public final class Panes {
         }
     }
 
+    /// Returns whether a node and all its ancestors are visible. An unselected tab is
+    /// still styled and laid out, so a view should not be filled while this is false.
+    public static ObservableValue<Boolean> isShown(Node node) {
+        ObservableValue<Boolean> areAncestorsShown =
+                node.parentProperty().flatMap(Panes::isShown).orElse(true);
+        return node.visibleProperty()
+                .flatMap(isVisible -> isVisible ? areAncestorsShown : node.visibleProperty());
+    }
+
     /// Moves the focus from a pane's control to the pane. Call it before replacing the controls,
     /// or the focus would return to the start of the window.
     public static void keepFocusWithin(Node pane) {

@@ -13,10 +13,10 @@ public final class StatusLabels {
     private StatusLabels() {}
 
     public static List<Label> of(HostStatus status) {
-        return Values.map(status.labels(), StatusLabels::of);
+        return Values.map(status.labels(), it -> of(it));
     }
 
-    private static Label of(HostStatus.Label status) {
+    public static Label of(HostStatus.Label status) {
         var label = new Label(status.text());
         label.getStyleClass().addAll("host-status", status.kind().styleClass());
         label.setMnemonicParsing(false);

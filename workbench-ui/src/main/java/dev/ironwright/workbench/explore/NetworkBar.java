@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The bar below the diagram that divides them into groups, cuts links and heals the network. Its
-/// controls are updated in place, so that they keep the focus.
+/// The bar that divides the hosts into groups, cuts links and heals the network. It is shown only
+/// while the user edits the network. Its controls are updated in place, to keep the focus.
 final class NetworkBar extends VBox {
     private static final int GROUP_STYLE_COUNT = 4;
 
@@ -57,7 +57,7 @@ final class NetworkBar extends VBox {
         getChildren().addAll(restoreRow, groupRow, commandRow);
         exploreViewModel.positionChangeCountProperty().subscribe(this::refresh);
         exploreViewModel.actionList().loadStatusProperty().subscribe(_ -> refresh());
-        exploreViewModel.presentationModeProperty().subscribe(_ -> refresh());
+
         viewModel
                 .editorOpenProperty()
                 .subscribe((_, isOpen) -> {
@@ -134,6 +134,11 @@ final class NetworkBar extends VBox {
 
     private void refresh() {
         var hostIds = viewModel.hostIds();
+        boolean showsEditor = viewModel.editorOpenProperty().get() && hostIds.size() > 1;
+        Panes.setShown(this, showsEditor && exploreViewModel.hosts().allowsSteps());
+        if (!showsEditor) {
+            return;
+        }
         if (!hostIds.equals(List.copyOf(groupButtonsByHost.keySet()))) {
             createHostControls(hostIds);
         }
@@ -150,18 +155,8 @@ final class NetworkBar extends VBox {
                 .ifPresent(packetCount ->
                         waitingLabel.setText(
                                 TextFormat.formatCount(packetCount, "packet") + " blocked"));
-        boolean showsEditor = viewModel.editorOpenProperty().get() && hostIds.size() > 1;
-        boolean hasFaults = !faults.equals(NetworkFaults.NONE);
-        Panes.setShown(groupRow, showsEditor);
-        Panes.setShown(linkRow, showsEditor);
-        healRow.setVisible(hasFaults);
+        healRow.setVisible(!faults.equals(NetworkFaults.NONE));
         Panes.setShown(restoreRow, !restoreButtons.isEmpty());
-        Panes.setShown(
-                this,
-                exploreViewModel.hosts().allowsSteps()
-                        && (showsEditor
-                                || hasFaults
-                                        && !exploreViewModel.presentationModeProperty().get()));
     }
 
     private void createHostControls(List<HostId> hostIds) {

@@ -22,7 +22,7 @@ public final class NetworkViewModel {
         this.exploreViewModel = exploreViewModel;
     }
 
-    /// True while the controls for groups and links are shown.
+    /// True while the controls for groups and links are shown. Healing closes them.
     public BooleanProperty editorOpenProperty() {
         return isEditorOpen;
     }
@@ -67,6 +67,7 @@ public final class NetworkViewModel {
 
     /// Ends all isolations, partitions and cuts, and leaves the waiting packets in flight.
     public void heal() {
+        isEditorOpen.set(false);
         updateFaults(_ -> NetworkFaults.NONE);
     }
 
@@ -78,6 +79,7 @@ public final class NetworkViewModel {
     }
 
     public void healAndDiscard() {
+        isEditorOpen.set(false);
         withWaitingPackets(waitingPackets ->
                 exploreViewModel
                         .hosts()

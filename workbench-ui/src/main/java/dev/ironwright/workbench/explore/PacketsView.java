@@ -45,7 +45,11 @@ final class PacketsView extends ListView<PacketRow> {
                         Feather.MAIL,
                         "No packets to receive",
                         "No packet can be received in this state."));
-        viewModel.actionList().visiblePackets().subscribe(this::showPackets);
+        viewModel
+                .actionList()
+                .visiblePackets()
+                .when(Panes.isShown(this))
+                .subscribe(this::showPackets);
     }
 
     private void showPackets(List<PacketRow> packetRows) {
@@ -77,13 +81,13 @@ final class PacketsView extends ListView<PacketRow> {
 
         private Node createRow(PacketRow packetRow, Instance instance) {
             var messageLabel = styledLabel(packetRow.messageText(), "packet-message");
-            messageLabel.setTooltip(Buttons.createTooltip(packetRow.messageText()));
+            Buttons.setHelpText(messageLabel, packetRow.messageText());
             var labelColumn =
                     new VBox(1, messageLabel, styledLabel(routeText(packetRow), "packet-route"));
             if (!packetRow.blockReason().isEmpty()) {
                 var blockReasonLabel =
                         styledLabel("Not received: " + packetRow.blockReason(), "packet-route");
-                blockReasonLabel.setTooltip(Buttons.createTooltip(packetRow.blockReason()));
+                Buttons.setHelpText(blockReasonLabel, packetRow.blockReason());
                 labelColumn.getChildren().add(blockReasonLabel);
             }
             labelColumn.setMinWidth(0);

@@ -142,9 +142,9 @@ class InjectedFaultsTest {
                         SequenceDiagram.PacketOutcome.DISCARDED),
                 diagram().arrows().stream().map(SequenceDiagram.Arrow::outcome).toList());
         assertEquals(
-                List.of("0-1 isolated", "0-1 cannot reach server0", "0-1 cannot reach server0"),
-                diagram().events().sections().stream()
-                        .map(it -> it.startRow() + "-" + it.endRow() + " " + it.condition().text())
+                List.of("0-1 [0, 1, 1]"),
+                diagram().events().cuts().stream()
+                        .map(it -> it.startRow() + "-" + it.endRow() + " " + it.cuts().groups())
                         .toList());
     }
 

@@ -38,7 +38,7 @@ class BusyWindowTest {
                 assertEquals("Taking steps…", window.text(".standing-told .label"));
                 window.press(KeyCode.CONTROL, KeyCode.J);
             });
-            window.until("the healed network", () -> !window.shows(".network-bar"));
+            window.until("the healed network", () -> !window.shows(".partition-line"));
             settle(window);
             ViewChangeWindowTest.assertShows(window, "server0", "LEADER");
             ViewChangeWindowTest.assertShows(window, "server2", "term 1");
@@ -46,7 +46,8 @@ class BusyWindowTest {
 
             window.press(KeyCode.CONTROL, KeyCode.Z);
             settle(window);
-            ViewChangeWindowTest.assertShows(window, "server2", "isolated", "term 0");
+            ViewChangeWindowTest.assertShows(window, "server2", "term 0");
+            LaptopScreen.assertIsolated(window, "server2");
             var nodes = Fx.call(() -> ExploreWindowTest.tree(window).allNodes());
             var healDepths =
                     nodes.stream()

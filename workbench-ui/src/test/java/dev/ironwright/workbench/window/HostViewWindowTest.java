@@ -42,7 +42,7 @@ class HostViewWindowTest {
             click(window, "#host-server0 .host-timeout");
             assertEquals(2, count(window, ".packet-deliver"));
             click(window, "#host-server2 .host-isolate");
-            assertShows(window, "server2", "isolated");
+            LaptopScreen.assertIsolated(window, "server2");
             assertEquals(1, count(window, ".packet-waiting"));
             click(window, ".packet-deliver");
             assertShows(window, "server1", "term 1");
@@ -62,7 +62,7 @@ class HostViewWindowTest {
             }
             assertEquals(1, current(window).depth());
             assertEquals(2, count(window, ".packet-deliver"));
-            assertEquals(0, count(window, ".host-status"));
+            assertEquals(0, count(window, ".partition-line"));
         }
     }
 

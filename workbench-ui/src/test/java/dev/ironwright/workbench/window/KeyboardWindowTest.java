@@ -64,7 +64,7 @@ class KeyboardWindowTest {
             press(window, KeyCode.F4);
             press(window, KeyCode.DOWN);
             press(window, KeyCode.SPACE);
-            assertShows(window, "server0", "isolated");
+            LaptopScreen.assertIsolated(window, "server0");
             assertFocusOn(window, "#host-server0 .host-isolate");
             window.screenshot("keys-icon-light");
             press(window, KeyCode.I);

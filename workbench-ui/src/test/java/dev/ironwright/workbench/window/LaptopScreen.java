@@ -1,5 +1,7 @@
 package dev.ironwright.workbench.window;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.ironwright.workbench.theme.Theme;
 import dev.ironwright.workbench.trace.sequence.SequenceDiagramView;
 
@@ -25,7 +27,21 @@ final class LaptopScreen {
     }
 
     static void assertShowsSteps(OpenWindow window, int count) {
-        window.until(count + " steps in view", () -> diagram(window).visibleRows().size() >= count);
+        window.until(
+                count + " steps in view",
+                () ->
+                        diagram(window).visibleRows().stream()
+                                        .mapToInt(it -> it.steps().size())
+                                        .sum()
+                                >= count);
+    }
+
+    /// Asserts that a host is between the lines of a partition, as its card tells a screen reader.
+    static void assertIsolated(OpenWindow window, String host) {
+        Fx.run(() -> {
+            assertTrue(window.shows(".partition-line"));
+            assertTrue(window.node("#host-" + host).getAccessibleText().contains("isolated"));
+        });
     }
 
     static void assertLifelinesAreUnderCards(OpenWindow window) {

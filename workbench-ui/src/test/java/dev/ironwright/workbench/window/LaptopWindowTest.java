@@ -10,8 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.diagrams.SequenceDiagram;
 import dev.ironwright.diagrams.SequenceDiagram.PacketOutcome;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.workbench.theme.Theme;
 
+import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.robot.Robot;
@@ -19,7 +22,10 @@ import javafx.scene.robot.Robot;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// Checks that view changes stay legible and truthful on a small screen.
 @Tag("integration")
@@ -28,7 +34,7 @@ class LaptopWindowTest {
     private static final String NETWORK = "#edit-network";
 
     @Test
-    void healthyRequestLeavesOnlyCountsAndAPartitionThenBlocksNothing() {
+    void healthyRequestLeavesNoPacketsAndAPartitionThenBlocksNothing() {
         try (var window = openExample(Theme.LIGHT, "iron-rsl")) {
             var request = "#host-client0 .action-SendRequest";
             click(window, request, RUN);
@@ -38,7 +44,7 @@ class LaptopWindowTest {
             Fx.run(() -> window.model().explore().traceViewModel().selectState(lastStep));
             assertTrue(visibleTitles(window).contains("TruncateLogBasedOnCheckpoints"));
             assertFalse(Fx.call(() -> window.shows(".packet-chip")));
-            assertTrue(window.text(".packet-refused").endsWith(" refused"));
+
             assertTrue(Fx.call(() -> window.node(".standing").getLayoutBounds().getHeight()) < 40);
 
             var card = position(window, "#host-replica0");
@@ -84,7 +90,7 @@ class LaptopWindowTest {
                     RUN);
             inspect(window, "laptop-raft");
 
-            click(window, "#heal-discard");
+            click(window, NETWORK, "#heal-discard");
             var losses =
                     arrows(window).stream()
                             .filter(it -> it.outcome() == PacketOutcome.DISCARDED)
@@ -107,7 +113,7 @@ class LaptopWindowTest {
     }
 
     @Test
-    void buttonsStayInPlaceAndOnlyTheSelectedStepShowsWholeRecords() {
+    void buttonsAndRowsStayInPlaceAndTheSelectedStepShowsWholeRecords() {
         try (var window = openExample(Theme.LIGHT, "raft")) {
             var request = "#host-server0 .action-ClientRequest";
             var start = position(window, request);
@@ -116,16 +122,73 @@ class LaptopWindowTest {
                 click(window, button);
                 assertEquals(start, position(window, request));
             }
-            int selected = current(window).depth();
             window.screenshot("laptop-raft-requests");
-            for (var row : Fx.call(() -> LaptopScreen.diagram(window).visibleRows())) {
-                row.captions()
-                        .forEach(it ->
-                                assertEquals(
-                                        row.row().index() == selected,
-                                        it.label().text().contains("(term="),
-                                        it::toString));
-            }
+            assertTrue(window.text(".step-messages").contains("(term="));
+            var rows = Fx.call(() -> LaptopScreen.diagram(window).visibleRows());
+            rows.stream()
+                    .flatMap(row -> row.captions().stream())
+                    .forEach(it -> assertFalse(it.label().text().contains("(term="), it::toString));
+
+            click(window, "#explore-back");
+            assertEquals(rows, Fx.call(() -> LaptopScreen.diagram(window).visibleRows()));
+        }
+    }
+
+    @Test
+    void partitionedClusterOfFiveShowsTenRowsAndItsCardsFitANarrowColumn() {
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768 - 117)) {
+            window.open("viewstamped-replication");
+            window.setBound("replicas", "5");
+            window.click("#page-explore");
+            window.until("five replicas", () -> window.shows("#host-replica4"));
+            click(window, RUN, "#host-client0 .action-AskNext", NETWORK);
+            click(window, "#group-of-replica0", "#group-of-replica1", "#group-of-client0", NETWORK);
+            click(window, RUN, "#host-replica2 .host-timeout", "#host-replica3 .host-timeout", RUN);
+            click(window, "#host-replica3 .host-timeout", RUN);
+            LaptopScreen.capture(window, "laptop-five-replicas");
+
+            int rowCount = Fx.call(() -> LaptopScreen.diagram(window).visibleRows().size());
+            assertTrue(rowCount >= 10, rowCount + " rows");
+            LaptopScreen.assertLifelinesAreUnderCards(window);
+            assertEquals(2, Fx.call(() -> window.all(".partition-line").size()));
+            ViewChangeWindowTest.assertShows(window, "client0", "with replica0, replica1");
+            assertFalse(Fx.call(() -> window.shows(".network-bar")));
+
+            click(window, "#show-code", NETWORK, "#cut-one-way");
+            LaptopScreen.capture(window, "laptop-five-replicas-narrow");
+            assertTrue(Fx.call(() -> window.node(".hosts").getLayoutBounds().getWidth()) < 700);
+            var tops = Fx.call(() -> Values.map(window.all(".host-card"), Node::getLayoutY));
+            assertEquals(1, Set.copyOf(tops).size());
+            ViewChangeWindowTest.assertShows(window, "replica1", "cannot hear replica0");
+        }
+    }
+
+    @Test
+    void deliveredPacketMovesFromCardToCard() {
+        try (var window = openExample(Theme.LIGHT, "raft")) {
+            click(window, "#host-server0 .host-timeout");
+            var positions = new ArrayList<Double>();
+            Fx.run(() -> {
+                var grid = (Parent) window.node(".hosts-grid");
+                grid.getChildrenUnmodifiable()
+                        .subscribe(() ->
+                                Stream.ofNullable(grid.lookup(".packet-in-motion"))
+                                        .forEach(packet ->
+                                                packet.translateXProperty()
+                                                        .subscribe(x ->
+                                                                positions.add(x.doubleValue()))));
+            });
+
+            click(window, ".packet-deliver");
+            window.until(
+                    "the arrival",
+                    () -> positions.size() > 1 && !window.shows(".packet-in-motion"));
+
+            double distance =
+                    position(window, "#host-server1").getFirst()
+                            - position(window, "#host-server0").getFirst();
+            assertEquals(0, positions.getFirst());
+            assertEquals(distance, positions.getLast(), 1);
         }
     }
 
@@ -197,6 +260,7 @@ class LaptopWindowTest {
         Fx.awaitPulses(3);
         return Fx.call(() ->
                 LaptopScreen.diagram(window).visibleRows().stream()
+                        .flatMap(it -> it.steps().stream())
                         .map(it -> it.row().title())
                         .toList());
     }

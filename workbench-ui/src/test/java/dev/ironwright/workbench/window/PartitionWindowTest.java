@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.reports.itf.ItfFile;
+import dev.ironwright.workbench.explore.hosts.PacketRow;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.state.Page;
@@ -34,7 +35,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Separates the old leader and its client from the majority with the mouse, heals the partition,
 /// and checks that the exported diagram tells what happened. Also captures the README's picture of
@@ -53,11 +53,11 @@ class PartitionWindowTest {
             click(window, request, RUN, request, "#deliver-all");
             click(window, NETWORK, "#group-of-replica0", "#group-of-client0", NETWORK, RUN);
             click(window, "#host-replica1 .host-timeout", "#host-replica2 .host-timeout", RUN);
-            assertShows(window, "replica0", "group B", "LEADER", "view 1.0");
-            assertShows(window, "replica1", "group A", "LEADER", "view 1.1");
+            assertShows(window, "replica0", "LEADER", "view 1.0");
+            assertShows(window, "replica1", "LEADER", "view 1.1");
             assertShows(window, "client0", "#2 waiting");
             window.screenshot("partition-iron-rsl");
-            click(window, "#heal-deliver", RUN);
+            click(window, NETWORK, "#heal-deliver", RUN);
             assertShows(window, "replica0", "FOLLOWER", "view 1.1");
             assertShows(window, "client0", "#2 answered");
 
@@ -90,10 +90,10 @@ class PartitionWindowTest {
             // This model's clients are the servers' ClientRequest actions.
             click(window, "#host-server0 .action-ClientRequest", RUN);
             click(window, "#host-server1 .host-timeout", RUN, newRequest, RUN);
-            assertShows(window, "server0", "group B", "LEADER", "1: RED t1");
-            assertShows(window, "server1", "group A", "LEADER", "1: GREEN t2 ✓");
+            assertShows(window, "server0", "LEADER", "1: RED t1");
+            assertShows(window, "server1", "LEADER", "1: GREEN t2 ✓");
             window.screenshot("partition-raft-dark");
-            click(window, NETWORK, "#heal-discard", RUN);
+            click(window, "#heal-discard", RUN);
             assertShows(window, "server0", "FOLLOWER", "1: GREEN t2 ✓");
             assertInOrder(
                     exportDiagram(window, "raft"),
@@ -117,10 +117,10 @@ class PartitionWindowTest {
                     RUN,
                     "#host-replica1 .host-timeout",
                     RUN);
-            assertShows(window, "replica0", "group B", "PRIMARY", "view 0", "#2");
-            assertShows(window, "replica1", "group A", "PRIMARY", "view 1");
+            assertShows(window, "replica0", "PRIMARY", "view 0", "#2");
+            assertShows(window, "replica1", "PRIMARY", "view 1");
             window.screenshot("view-change");
-            click(window, "#heal-deliver", RUN);
+            click(window, NETWORK, "#heal-deliver", RUN);
             assertShows(window, "replica0", "BACKUP", "view 1", "#2 ✓");
             assertShows(window, "client0", "#2 reply sent");
             window.screenshot("view-change-healed");
@@ -157,7 +157,7 @@ class PartitionWindowTest {
             window.press(KeyCode.CONTROL, KeyCode.J);
             window.until("the deliveries", () -> tree(window).currentNode().depth() == 3);
             settle(window);
-            assertFalse(Fx.call(() -> window.shows(".network-bar")));
+            assertFalse(Fx.call(() -> window.shows(".partition-line")));
             window.press(KeyCode.ALT, KeyCode.UP);
             settle(window);
             assertEquals(List.of("server0: FOLLOWER → CANDIDATE"), current(window).roleChanges());
@@ -173,17 +173,12 @@ class PartitionWindowTest {
                     "#host-server1 .host-timeout",
                     "#host-server2 .host-timeout",
                     RUN);
-            var chipTexts =
-                    Fx.call(() ->
-                            Stream.concat(
-                                            window.all(".packet-waiting").stream(),
-                                            window.all(".packet-refused").stream())
-                                    .flatMap(it -> it.getAccessibleHelp().lines())
-                                    .filter(it -> it.contains("refused"))
-                                    .toList());
-            assertEquals(6, chipTexts.size());
-            chipTexts.forEach(
-                    text -> assertTrue(text.contains("refused: has voted in this term"), text));
+            var reasons =
+                    Fx.call(window.model().explore().actionList().packetRows()::get).stream()
+                            .map(PacketRow::blockReason)
+                            .toList();
+            assertEquals(6, reasons.size());
+            reasons.forEach(text -> assertTrue(text.contains("has voted in this term"), text));
             window.screenshot("split-vote");
             var diagram = exportDiagram(window, "split-vote");
             assertTrue(diagram.contains("refused: has voted in this term"));

@@ -51,7 +51,11 @@ class StallWindowTest {
             assertEquals(fault, selectedIndex(window));
             Fx.run(() -> window.model().trace().selectState(trace.openingStateIndex()));
             awaitExploration(window, trace.prefixTo(trace.openingStateIndex()));
-            window.until("the faults", () -> window.shows(".host-card .host-status"));
+            window.until(
+                    "the faults",
+                    () ->
+                            window.shows(".host-card .host-status")
+                                    || window.shows(".partition-line"));
             window.screenshot("stalled-state");
 
             assertEquals(List.of(), window.notices().notices());

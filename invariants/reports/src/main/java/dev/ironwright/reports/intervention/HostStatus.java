@@ -11,12 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The faults that affect a host in one state, and its clock. The cards, the overview and the
-/// sequence diagram all show these labels.
+/// The faults that affect a host in one state, and its clock. The overview shows all these
+/// labels; the cards and the sequence diagram draw [NetworkCuts] instead of naming them.
 ///
 /// @param faults the most severe first
 public record HostStatus(List<Label> faults, Optional<Label> clock) {
@@ -50,18 +49,9 @@ public record HostStatus(List<Label> faults, Optional<Label> clock) {
     /// Returns the status under the model's own faults and those that the user has injected.
     public static HostStatus of(HostId host, GlobalState state, UserInterventions interventions) {
         var environment = state.environment();
-        var faults = new ArrayList<Label>();
-        if (environment.filter(it -> !it.isUp(host)).isPresent()) {
-            faults.add(new Label("crashed", Kind.DOWN));
-        }
-        if (interventions.stoppedHosts().contains(host)) {
-            faults.add(new Label("stopped", Kind.DOWN));
-        }
+        var faults = new ArrayList<>(outagesOf(host, state, interventions));
         var injected = interventions.networkFaults();
-        BiPredicate<HostId, HostId> isCut =
-                (from, to) ->
-                        injected.separates(from, to)
-                                || environment.filter(it -> !it.connects(from, to)).isPresent();
+        var isCut = NetworkCuts.cutTest(state, interventions);
         var peers = state.hosts().stream().map(At::id).filter(it -> !it.equals(host)).toList();
         var unreachable = Values.filter(peers, it -> isCut.test(host, it));
         var unheard = Values.filter(peers, it -> isCut.test(it, host));
@@ -79,6 +69,19 @@ public record HostStatus(List<Label> faults, Optional<Label> clock) {
                         .filter(it -> it.clocks().containsKey(host))
                         .map(_ -> new Label(clockText(host, state), Kind.CLOCK));
         return new HostStatus(List.copyOf(faults), clock);
+    }
+
+    /// Returns the labels of a host that has crashed or is stopped.
+    public static List<Label> outagesOf(
+            HostId host, GlobalState state, UserInterventions interventions) {
+        var labels = new ArrayList<Label>();
+        if (state.environment().filter(it -> !it.isUp(host)).isPresent()) {
+            labels.add(new Label("crashed", Kind.DOWN));
+        }
+        if (interventions.stoppedHosts().contains(host)) {
+            labels.add(new Label("stopped", Kind.DOWN));
+        }
+        return labels;
     }
 
     /// Returns the label of a host's clock, which is also the title of its tick.

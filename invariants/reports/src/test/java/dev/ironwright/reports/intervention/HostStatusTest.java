@@ -59,6 +59,42 @@ class HostStatusTest {
                 Step.Partition.describe(groups));
     }
 
+    private static NetworkCuts cuts(NetworkFaults faults) {
+        var states = HOSTS.stream().<At<?>>map(it -> new At<>(it, 0)).toList();
+        var state =
+                new GlobalState(
+                        states, List.of(), Optional.empty(), Optional.empty(), Optional.empty());
+        return NetworkCuts.of(state, UserInterventions.NONE.withNetworkFaults(faults));
+    }
+
+    @Test
+    void partitionIsOneLineBetweenAdjacentGroups() {
+        var cuts = cuts(new NetworkFaults(Set.of(), List.of(hosts(0, 1), hosts(2, 3)), Set.of()));
+
+        assertEquals(List.of(new NetworkCuts.Line(2, -1, true)), cuts.lines());
+        assertEquals(List.of(), cuts.distantPartners(2));
+        assertEquals(NetworkCuts.NONE, cuts(NetworkFaults.NONE));
+    }
+
+    @Test
+    void detachedPartOfAGroupNamesItsPartners() {
+        var cuts = cuts(new NetworkFaults(hosts(2), List.of(), Set.of()));
+
+        assertEquals(List.of(2, 3), Values.map(cuts.lines(), NetworkCuts.Line::host));
+        assertEquals(List.of(0, 1), cuts.distantPartners(3));
+        assertEquals(List.of(), cuts.renumbered(it -> it == 2 ? -1 : Math.min(it, 2)).lines());
+    }
+
+    @Test
+    void oneWayCutIsDrawnAtItsDestination() {
+        var link = new NetworkFaults.Link(HOSTS.get(3), HOSTS.get(1));
+        var cuts = cuts(NetworkFaults.NONE.withLinksCut(Set.of(link)));
+
+        assertEquals(List.of(new NetworkCuts.Line(1, 1, false)), cuts.lines());
+        assertEquals(List.of(3), cuts.unheardBy(1));
+        assertEquals(List.of(), cuts.unheardBy(3));
+    }
+
     @Test
     void oneWayPartitionNamesItsDirection() {
         var groups = Set.of(hosts(0));

@@ -33,14 +33,9 @@ final class ActionListCell extends ListCell<ActionListRow> {
     private static final PseudoClass HEADER_PSEUDO_CLASS = PseudoClass.getPseudoClass("head");
     private static final PseudoClass DISABLED_PSEUDO_CLASS = PseudoClass.getPseudoClass("refused");
 
-    ActionListCell(ActionListViewModel viewModel) {
+    ActionListCell() {
         setPrefWidth(0);
-        // Dim the outdated rows while the next state's actions load.
-        viewModel
-                .loadStatusProperty()
-                .subscribe(loadStatus ->
-                        setOpacity(
-                                loadStatus == ActionListViewModel.LoadStatus.WAITING ? 0.85 : 1));
+        Buttons.showHelpOnHover(this);
     }
 
     @Override
@@ -49,10 +44,8 @@ final class ActionListCell extends ListCell<ActionListRow> {
         setText(null);
         var shownRow = isEmpty ? null : actionRow;
         setGraphic(shownRow == null ? null : createGraphic(shownRow));
-        setTooltip(
-                shownRow == null || tooltipText(shownRow).isEmpty()
-                        ? null
-                        : Buttons.createTooltip(tooltipText(shownRow)));
+        var helpText = shownRow == null ? "" : tooltipText(shownRow);
+        setAccessibleHelp(helpText.isEmpty() ? null : helpText);
         pseudoClassStateChanged(HEADER_PSEUDO_CLASS, shownRow instanceof ActionListRow.GroupHeader);
         pseudoClassStateChanged(
                 DISABLED_PSEUDO_CLASS, shownRow instanceof ActionListRow.DisabledAction);

@@ -35,7 +35,7 @@ public final class ActionListView extends VBox {
         getStyleClass().add("choices");
         listView.getStyleClass().add("choice-list");
         listView.setAccessibleText("Actions");
-        listView.setCellFactory(_ -> new ActionListCell(viewModel));
+        listView.setCellFactory(_ -> new ActionListCell());
         listView.setOnMouseClicked(event -> {
             if (event.getButton() == MouseButton.PRIMARY) {
                 takeSelectedStep();
@@ -44,7 +44,7 @@ public final class ActionListView extends VBox {
         listView.addEventHandler(KeyEvent.KEY_PRESSED, this::onKeyPressed);
         VBox.setVgrow(listView, Priority.ALWAYS);
         getChildren().addAll(createHeader(), createFilterBar(), listView);
-        viewModel.visibleRows().subscribe(this::showRows);
+        viewModel.visibleRows().when(Panes.isShown(this)).subscribe(this::showRows);
         viewModel
                 .loadStatusProperty()
                 .subscribe(loadStatus -> listView.setPlaceholder(placeholderFor(loadStatus)));

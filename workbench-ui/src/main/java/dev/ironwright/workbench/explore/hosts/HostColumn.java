@@ -26,8 +26,8 @@ record HostColumn(String name, HostCard card, PacketStack packetStack) {
 
     private static Stream<Button> buttonsIn(Node node) {
         return switch (node) {
-            case Button button ->
-                    Stream.of(button).filter(it -> it.isVisible() && !it.isDisabled());
+            case Node hidden when !hidden.isVisible() -> Stream.empty();
+            case Button button -> Stream.of(button).filter(it -> !it.isDisabled());
             case Parent parent ->
                     parent.getChildrenUnmodifiable().stream().flatMap(HostColumn::buttonsIn);
             default -> Stream.empty();

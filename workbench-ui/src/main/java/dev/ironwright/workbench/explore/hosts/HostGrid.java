@@ -3,6 +3,8 @@ package dev.ironwright.workbench.explore.hosts;
 import com.google.common.collect.Lists;
 
 import dev.ironwright.diagrams.SequenceLayout;
+import dev.ironwright.reports.intervention.NetworkCuts;
+import dev.ironwright.workbench.controls.Buttons;
 
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyIntegerProperty;
@@ -10,21 +12,28 @@ import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Orientation;
+import javafx.scene.Node;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Region;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Lays out the hosts in as few rows as leave their cards legible, with equal widths.
 final class HostGrid extends Region {
     private static final double MAX_CARD_WIDTH = 340;
-    private static final double CARD_GAP = 8;
-    private static final double PACKET_GAP = 3;
+    private static final double CARD_GAP = 6;
+    private static final double PACKET_GAP = 2;
 
     private final ReadOnlyIntegerWrapper rowCount = new ReadOnlyIntegerWrapper(1);
     private List<HostColumn> hostColumns = List.of();
     private final ObjectProperty<Optional<SequenceLayout.Columns>> columns =
             new SimpleObjectProperty<>(Optional.empty());
+
+    private final Map<NetworkCuts.Line, Region> cutLines = new LinkedHashMap<>();
+    private Runnable onCutClicked = () -> {};
 
     HostGrid() {
         getStyleClass().add("hosts-grid");
@@ -33,7 +42,41 @@ final class HostGrid extends Region {
     void setHosts(List<HostColumn> newColumns) {
         hostColumns = List.copyOf(newColumns);
         getChildren().clear();
+        cutLines.clear();
         hostColumns.forEach(column -> getChildren().addAll(column.card(), column.packetStack()));
+    }
+
+    void setOnCutClicked(Runnable action) {
+        onCutClicked = action;
+    }
+
+    /// Shows the lines of partitions and cut links, in the gaps between the cards.
+    void setCutLines(List<NetworkCuts.Line> lines) {
+        if (lines.equals(List.copyOf(cutLines.keySet()))) {
+            return;
+        }
+        getChildren().removeAll(cutLines.values());
+        cutLines.clear();
+        for (var line : lines) {
+            var node = new Region();
+            node.getStyleClass().add(line.isPartition() ? "partition-line" : "cut-line");
+            node.setPickOnBounds(true);
+            node.setOnMouseClicked(_ -> onCutClicked.run());
+            Tooltip.install(node, Buttons.createTooltip("Click to heal or change the network."));
+            cutLines.put(line, node);
+        }
+        getChildren().addAll(cutLines.values());
+    }
+
+    /// Adds a node that is drawn above the cards, and is positioned by its owner.
+    void addOverlay(Node node) {
+        node.setManaged(false);
+        node.setMouseTransparent(true);
+        getChildren().add(node);
+    }
+
+    void removeOverlays(List<? extends Node> nodes) {
+        getChildren().removeAll(nodes);
     }
 
     List<HostColumn> hostColumns() {
@@ -96,6 +139,17 @@ final class HostGrid extends Region {
             }
             top += arrangement.rowHeight(row) + CARD_GAP;
         }
+        cutLines.forEach((line, node) -> {
+            var card = hostColumns.get(line.host()).card();
+            double x = card.getLayoutX() + (line.side() < 0 ? -CARD_GAP : cardWidth);
+            // In a single row, a partition's line continues into the diagram below.
+            boolean isFullHeight = line.isPartition() && arrangement.rows().size() == 1;
+            node.resizeRelocate(
+                    x,
+                    isFullHeight ? 0 : card.getLayoutY(),
+                    CARD_GAP,
+                    isFullHeight ? getHeight() : card.getHeight());
+        });
         columns.set(
                 Optional.of(
                                 new SequenceLayout.Columns(

@@ -19,17 +19,18 @@ record HostKeyboard(ScrollPane scrollPane, HostGrid grid) {
     /// The number of hosts that a digit key can choose.
     private static final int DIGIT_COUNT = 10;
 
-    /// Runs an update that replaces the cards. If one of their controls had the focus, it goes to
+    /// Runs an update of the cards. If one of their controls had the focus, it goes to
     /// the same control of the same host, or to that host's card if the control is gone.
     void keepFocusDuring(Runnable cardUpdate) {
         var oldColumn = focusedColumn();
         var oldControl = focusOwner();
-        cardUpdate.run();
         if (oldColumn.isEmpty() || oldControl.isEmpty()) {
+            cardUpdate.run();
             return;
         }
         var styleClasses = oldControl.get().getStyleClass();
         int position = controlsOfKind(oldColumn.get(), styleClasses).indexOf(oldControl.get());
+        cardUpdate.run();
         grid.hostColumns().stream()
                 .filter(column -> column.name().equals(oldColumn.get().name()))
                 .findFirst()

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,12 +28,11 @@ import java.util.stream.Collectors;
 ///
 /// @param cards the hosts in order, followed by the shared variables and other pictured values
 /// @param packetLabels a short picture of each packet in flight
-/// @param earlierRefusals the refused packets that are only counted
+
 public record HostViewContent(
         List<CardContent> cards,
         List<AvailableSteps.PendingPacket> packetsInFlight,
-        Map<Packet<?>, Shape> packetLabels,
-        Set<Packet<?>> earlierRefusals) {
+        Map<Packet<?>, Shape> packetLabels) {
     static final String SHARED_CARD_NAME = "shared";
 
     /// The name of the card that pictures values which no host can read.
@@ -67,7 +65,16 @@ public record HostViewContent(
     static HostViewContent of(AvailableSteps availableSteps, Predicate<Packet<?>> isNewRefusal) {
         var instance = availableSteps.instance();
         var state = availableSteps.position().state();
-        var packetsInFlight = availableSteps.packetsInFlightOrRefused();
+        // Each host shows at most one refusal, for its newest packet.
+        var refusingHosts = new HashSet<HostId>();
+        var packetsInFlight = new ArrayList<AvailableSteps.PendingPacket>();
+        for (var pending : availableSteps.packetsInFlightOrRefused()) {
+            var packet = pending.packet();
+            if (!pending.isRefused()
+                    || isNewRefusal.test(packet) && refusingHosts.add(packet.destination())) {
+                packetsInFlight.add(pending);
+            }
+        }
         var packets =
                 packetsInFlight.stream()
                         .<Packet<?>>map(AvailableSteps.PendingPacket::packet)
@@ -103,17 +110,11 @@ public record HostViewContent(
                                 false)));
         var packetLabels = new HashMap<>(pictures.packetShapes());
         packets.forEach(packet -> packetLabels.computeIfAbsent(packet, _ -> defaultLabel(packet)));
-        // Each host shows at most one refusal, for its newest packet.
-        var refusingHosts = new HashSet<HostId>();
-        var earlierRefusals = new HashSet<Packet<?>>();
-        for (var pending : packetsInFlight) {
-            var packet = pending.packet();
-            if (pending.isRefused()
-                    && !(isNewRefusal.test(packet) && refusingHosts.add(packet.destination()))) {
-                earlierRefusals.add(packet);
-            }
-        }
-        return new HostViewContent(cards, packetsInFlight, packetLabels, earlierRefusals);
+        return new HostViewContent(cards, packetsInFlight, packetLabels);
+    }
+
+    String labelOf(Packet<?> packet) {
+        return StatePictures.textOf(Objects.requireNonNull(packetLabels.get(packet)));
     }
 
     /// Returns the picture on each host's card, by name. Call it in the background.

@@ -1,6 +1,8 @@
 package dev.ironwright.workbench.explore.hosts;
 
 import dev.ironwright.diagrams.SequenceLayout;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.reports.intervention.NetworkCuts;
 import dev.ironwright.workbench.controls.ShapeNodeFactory;
 import dev.ironwright.workbench.explore.steps.EnabledStep;
 import dev.ironwright.workbench.theme.Palette;
@@ -14,7 +16,6 @@ import javafx.scene.input.KeyEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /// The host view: all hosts side by side, with the packets in flight below their destinations.
 public final class HostsView extends ScrollPane {
@@ -22,6 +23,10 @@ public final class HostsView extends ScrollPane {
     private final ObservableValue<Palette> palette;
     private final HostGrid grid = new HostGrid();
     private final HostKeyboard keyboard = new HostKeyboard(this, grid);
+    private final PacketFlight packetFlight = new PacketFlight(grid);
+
+    /// What the cards were created for. They are kept from state to state.
+    private List<?> columnsKey = List.of();
 
     public HostsView(HostControls hostControls, ObservableValue<Palette> palette) {
         this.hostControls = hostControls;
@@ -42,6 +47,11 @@ public final class HostsView extends ScrollPane {
         palette.subscribe((_, _) -> showHosts());
     }
 
+    /// Sets the action of a click on the line of a partition or a cut link.
+    public void setOnCutClicked(Runnable action) {
+        grid.setOnCutClicked(action);
+    }
+
     /// The number of rows that the cards need at the current width.
     public ReadOnlyIntegerProperty rowCountProperty() {
         return grid.rowCountProperty();
@@ -53,37 +63,57 @@ public final class HostsView extends ScrollPane {
     }
 
     private void showHosts() {
-        var viewContent =
+        var content =
                 hostControls
                         .actionList()
                         .hostViewContentProperty()
                         .get()
-                        .orElse(new HostViewContent(List.of(), List.of(), Map.of(), Set.of()));
-        keyboard.keepFocusDuring(() ->
-                grid.setHosts(
-                        viewContent.cards().stream()
-                                .map(card -> createColumn(card, viewContent))
-                                .toList()));
+                        .orElse(new HostViewContent(List.of(), List.of(), Map.of()));
+        keyboard.keepFocusDuring(() -> {
+            var key = List.of(palette.getValue(), Values.map(content.cards(), HostsView::identity));
+            if (!key.equals(columnsKey)) {
+                columnsKey = key;
+                grid.setHosts(Values.map(content.cards(), this::createColumn));
+            }
+            if (!content.cards().isEmpty()) {
+                showState(content);
+            }
+        });
     }
 
-    private HostColumn createColumn(HostViewContent.CardContent card, HostViewContent viewContent) {
-        var currentNode = hostControls.currentNode();
-        var actingHost =
-                currentNode
-                        .incomingTransition()
-                        .flatMap(it -> new EnabledStep(it, false).actingHost());
-        var incomingPackets =
-                viewContent.packetsInFlight().stream()
-                        .filter(it -> card.host().equals(Optional.of(it.packet().destination())))
-                        .toList();
+    private static List<?> identity(HostViewContent.CardContent card) {
+        return List.of(card.name(), card.host(), card.roleIndex());
+    }
+
+    private HostColumn createColumn(HostViewContent.CardContent card) {
         return new HostColumn(
                 card.name(),
-                new HostCard(
-                        hostControls,
-                        card,
-                        currentNode.interventions(),
-                        ShapeNodeFactory.of(palette.getValue()),
-                        actingHost.isPresent() && actingHost.equals(card.host())),
-                new PacketStack(hostControls, incomingPackets, viewContent));
+                new HostCard(hostControls, card, ShapeNodeFactory.of(palette.getValue())),
+                new PacketStack(hostControls));
+    }
+
+    private void showState(HostViewContent content) {
+        var node = hostControls.currentNode();
+        var actingHost =
+                node.incomingTransition().flatMap(it -> new EnabledStep(it, false).actingHost());
+        var cuts = NetworkCuts.of(node.state(), node.interventions());
+        for (int i = 0; i < content.cards().size(); i++) {
+            var card = content.cards().get(i);
+            var column = grid.hostColumns().get(i);
+            column.card()
+                    .show(card, cuts, actingHost.isPresent() && actingHost.equals(card.host()));
+            column.packetStack()
+                    .show(
+                            Values.filter(
+                                    content.packetsInFlight(),
+                                    it ->
+                                            card.host()
+                                                    .equals(
+                                                            Optional.of(
+                                                                    it.packet().destination()))),
+                            content);
+        }
+        grid.setCutLines(cuts.lines());
+        packetFlight.showState(node, content);
     }
 }

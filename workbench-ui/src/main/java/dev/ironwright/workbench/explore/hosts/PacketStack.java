@@ -2,17 +2,16 @@ package dev.ironwright.workbench.explore.hosts;
 
 import atlantafx.base.theme.Styles;
 
-import dev.ironwright.diagrams.picture.StatePictures;
-import dev.ironwright.protocols.Values;
+import dev.ironwright.reports.TextFormat;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.explore.steps.AvailableSteps;
-import dev.ironwright.workbench.theme.Icons;
+import dev.ironwright.workbench.explore.steps.AvailableSteps.PendingPacket;
 
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.geometry.Side;
 import javafx.scene.control.Button;
+import javafx.scene.control.OverrunStyle;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -20,135 +19,136 @@ import javafx.scene.layout.VBox;
 
 import org.kordamp.ikonli.feather.Feather;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// The packets in flight to one host, below its card. A click delivers a packet, and its cross
 /// drops it.
 final class PacketStack extends VBox {
-    private static final int MAX_PACKETS_SHOWN = 3;
+    private static final int MAX_PACKETS_SHOWN = 2;
     private static final int MAX_PACKETS_IN_TOOLTIP = 8;
 
-    PacketStack(
-            HostControls hostControls,
-            List<AvailableSteps.PendingPacket> pendingPackets,
-            HostViewContent content) {
+    /// A longer label lists the fields of a message, so it wraps instead of being truncated.
+    private static final int MAX_SHORT_LABEL_LENGTH = 22;
+
+    private final HostControls hostControls;
+    private final HostMenus menus;
+    private final List<Chip> chips = new ArrayList<>();
+    private final Button moreButton = new Button();
+    private List<PendingPacket> packets = List.of();
+
+    PacketStack(HostControls hostControls) {
         super(2);
+        this.hostControls = hostControls;
+        menus = new HostMenus(hostControls);
         setMinWidth(0);
-        var menus = new HostMenus(hostControls);
-        var refused =
-                Values.filter(
-                        pendingPackets, it -> content.earlierRefusals().contains(it.packet()));
-        var sortedPackets =
-                pendingPackets.stream()
-                        .filter(it -> !refused.contains(it))
-                        .sorted(Comparator.comparing(it -> it.deliverySteps().isEmpty()))
-                        .toList();
-        int visibleCount =
-                sortedPackets.size() > MAX_PACKETS_SHOWN
-                        ? MAX_PACKETS_SHOWN - 1
-                        : sortedPackets.size();
-        for (var pendingPacket : sortedPackets.subList(0, visibleCount)) {
-            getChildren()
-                    .add(
-                            createPacketChip(
-                                    hostControls,
-                                    pendingPacket,
-                                    StatePictures.textOf(
-                                            Objects.requireNonNull(
-                                                    content.packetLabels()
-                                                            .get(pendingPacket.packet())))));
-        }
-        var counts = new HBox();
-        if (visibleCount < sortedPackets.size()) {
-            var others = sortedPackets.subList(visibleCount, sortedPackets.size());
-            counts.getChildren().add(createCount(menus, others, " more…", "packet-more"));
-        }
-        if (!refused.isEmpty()) {
-            counts.getChildren().add(createCount(menus, refused, " refused", "packet-refused"));
-        }
-        getChildren().add(counts);
+        moreButton.getStyleClass().addAll(Styles.FLAT, "packet-more");
+        moreButton.setMinWidth(USE_PREF_SIZE);
+        moreButton.setOnAction(
+                _ -> menus.menuForPackets(otherPackets()).show(moreButton, Side.BOTTOM, 0, 0));
+        Buttons.showHelpOnHover(moreButton);
+        IntStream.range(0, MAX_PACKETS_SHOWN).forEach(_ -> chips.add(new Chip()));
+        getChildren().addAll(chips);
+        chips.getLast().getChildren().add(moreButton);
     }
 
-    /// Creates a button that counts packets, and lists them in a menu.
-    private static Button createCount(
-            HostMenus menus,
-            List<AvailableSteps.PendingPacket> packets,
-            String suffix,
-            String styleClass) {
-        var button = new Button(packets.size() + suffix);
-        button.getStyleClass().addAll(Styles.FLAT, styleClass);
-        button.setOnAction(_ -> menus.menuForPackets(packets).show(button, Side.BOTTOM, 0, 0));
-        Buttons.setHelpText(
-                button,
-                packets.stream()
+    /// Shows the first packets, deliverable ones first, and counts the others.
+    void show(List<PendingPacket> pendingPackets, HostViewContent content) {
+        packets =
+                pendingPackets.stream()
+                        .sorted(Comparator.comparing(it -> it.deliverySteps().isEmpty()))
+                        .toList();
+        for (int i = 0; i < chips.size(); i++) {
+            Panes.setShown(chips.get(i), i < packets.size());
+            if (i < packets.size()) {
+                chips.get(i).show(packets.get(i), content.labelOf(packets.get(i).packet()));
+            }
+        }
+        var others = otherPackets();
+        Panes.setShown(moreButton, !others.isEmpty());
+        moreButton.setText("+" + others.size());
+        moreButton.setAccessibleText(TextFormat.formatCount(others.size(), "more packet"));
+        moreButton.setAccessibleHelp(
+                others.stream()
                         .limit(MAX_PACKETS_IN_TOOLTIP)
                         .map(it -> HostMenus.describePacket(it) + "  " + it.blockReason())
                         .collect(Collectors.joining("\n")));
-        return button;
     }
 
-    private static HBox createPacketChip(
-            HostControls hostControls, AvailableSteps.PendingPacket pendingPacket, String label) {
-        var menus = new HostMenus(hostControls);
-        boolean isUndeliverable = pendingPacket.deliverySteps().isEmpty();
-        var deliverButton =
-                new Button(
-                        label
-                                + " · "
-                                + pendingPacket.packet().source()
-                                + (pendingPacket.statusText().isEmpty()
-                                        ? ""
-                                        : "\n" + pendingPacket.statusText()),
-                        Icons.of(
-                                !isUndeliverable
-                                        ? Feather.MAIL
-                                        : pendingPacket.statusText().isEmpty()
-                                                ? Feather.CLOCK
-                                                : Feather.SLASH));
-        deliverButton.setMnemonicParsing(false);
-        deliverButton.setWrapText(true);
-        deliverButton.setMinWidth(0);
-        deliverButton.setMaxWidth(Double.MAX_VALUE);
-        deliverButton
-                .getStyleClass()
-                .addAll(Styles.FLAT, isUndeliverable ? "packet-waiting" : "packet-deliver");
-        Buttons.setHelpText(
-                deliverButton,
-                HostMenus.describePacket(pendingPacket)
-                        + "\n"
-                        + (isUndeliverable ? pendingPacket.blockReason() : "Click to deliver."));
-        deliverButton.setOnAction(_ -> {
-            if (pendingPacket.deliverySteps().size() == 1) {
-                hostControls.takeStep(pendingPacket.deliverySteps().getFirst().transition());
-            } else {
-                menus.menuForPacket(pendingPacket).show(deliverButton, Side.BOTTOM, 0, 0);
-            }
-        });
-        HBox.setHgrow(deliverButton, Priority.ALWAYS);
-        var dropButton =
+    private List<PendingPacket> otherPackets() {
+        return packets.stream().skip(MAX_PACKETS_SHOWN).toList();
+    }
+
+    /// The buttons of one packet. They are reused for the packets of later states.
+    private final class Chip extends HBox {
+        private final Button deliverButton = new Button();
+        private final Button dropButton =
                 Buttons.iconButton(
-                        Feather.X,
-                        "Drop " + HostMenus.describePacket(pendingPacket),
-                        () -> hostControls.dropPacket(pendingPacket.packet()));
-        dropButton.getStyleClass().add("packet-drop");
-        dropButton.setFocusTraversable(false);
-        Panes.setShown(dropButton, hostControls.allowsSteps());
-        var packetChip = new HBox(deliverButton, dropButton);
-        packetChip.setAlignment(Pos.CENTER_LEFT);
-        packetChip.setMinWidth(0);
-        packetChip.setOnKeyPressed(event -> {
-            if (event.getCode() == KeyCode.DELETE && dropButton.isVisible()) {
-                dropButton.fire();
-                event.consume();
+                        Feather.X, "", () -> hostControls.dropPacket(pending().packet()));
+
+        Chip() {
+            super(0);
+            deliverButton.setMnemonicParsing(false);
+            deliverButton.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
+            deliverButton.setMinWidth(0);
+            deliverButton.setMaxWidth(Double.MAX_VALUE);
+            deliverButton.getStyleClass().addAll(Styles.FLAT, "packet-deliver");
+            Buttons.showHelpOnHover(deliverButton);
+            deliverButton.setOnAction(_ -> {
+                var steps = pending().deliverySteps();
+                if (steps.size() == 1) {
+                    hostControls.takeStep(steps.getFirst().transition());
+                } else {
+                    showMenu();
+                }
+            });
+            HBox.setHgrow(deliverButton, Priority.ALWAYS);
+            dropButton.getStyleClass().add("packet-drop");
+            dropButton.setFocusTraversable(false);
+
+            getChildren().addAll(deliverButton, dropButton);
+            getStyleClass().add("packet-chip");
+            setAlignment(Pos.CENTER_LEFT);
+            setMinWidth(0);
+            setOnKeyPressed(event -> {
+                if (event.getCode() == KeyCode.DELETE && dropButton.isVisible()) {
+                    dropButton.fire();
+                    event.consume();
+                }
+            });
+            setOnContextMenuRequested(_ -> showMenu());
+        }
+
+        private PendingPacket pending() {
+            return packets.get(chips.indexOf(this));
+        }
+
+        private void showMenu() {
+            menus.menuForPacket(pending()).show(this, Side.BOTTOM, 0, 0);
+        }
+
+        void show(PendingPacket pending, String label) {
+            boolean isWaiting = pending.deliverySteps().isEmpty();
+            boolean isAlone = packets.size() == 1;
+            var status = pending.statusText().isEmpty() ? "" : " · " + pending.statusText();
+            deliverButton.setText(
+                    label + " · " + pending.packet().source() + (isAlone ? status : ""));
+            deliverButton.setWrapText(isAlone || label.length() > MAX_SHORT_LABEL_LENGTH);
+            var styleClasses = deliverButton.getStyleClass();
+            var styleClass = isWaiting ? "packet-waiting" : "packet-deliver";
+            if (!styleClasses.contains(styleClass)) {
+                styleClasses.set(styleClasses.size() - 1, styleClass);
             }
-        });
-        packetChip.getStyleClass().add("packet-chip");
-        packetChip.pseudoClassStateChanged(PseudoClass.getPseudoClass("waiting"), isUndeliverable);
-        packetChip.setOnContextMenuRequested(
-                _ -> menus.menuForPacket(pendingPacket).show(packetChip, Side.BOTTOM, 0, 0));
-        return packetChip;
+            var description = HostMenus.describePacket(pending);
+            deliverButton.setAccessibleHelp(
+                    description + "\n" + (isWaiting ? pending.blockReason() : "Click to deliver."));
+            dropButton.setAccessibleText("Drop " + description);
+            dropButton.setAccessibleHelp("Drop " + description);
+            Panes.setShown(dropButton, hostControls.allowsSteps());
+            pseudoClassStateChanged(PseudoClass.getPseudoClass("waiting"), isWaiting);
+        }
     }
 }

@@ -92,7 +92,10 @@ public final class StateView extends VBox {
         scrollPane.getStyleClass().add("cards-scroll");
         VBox.setVgrow(scrollPane, Priority.ALWAYS);
         getChildren().addAll(header, scrollPane);
-        traceSelection.stateCardsProperty().subscribe(_ -> showStateCards());
+        traceSelection
+                .stateCardsProperty()
+                .when(Panes.isShown(this))
+                .subscribe(_ -> showStateCards());
         traceSelection.showChangesOnlyProperty().subscribe(_ -> showStateCards());
         onlyShownCardName.subscribe(_ -> showStateCards());
         sceneProperty().subscribe(_ -> Panes.runAfterLayout(this, this::revealChangedCard));

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.trace.model;
 
+import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.reports.StallMarks;
@@ -15,8 +16,13 @@ import java.util.stream.Collectors;
 /// @param lastStepIndex the index of the last step, inclusive
 /// @param actionNames the action names in one repetition
 /// @param isBackground whether the steps only handle heartbeats, in any order
+/// @param outcome the values that the steps lead to, or an empty string
 public record RepeatedSteps(
-        int firstStepIndex, int lastStepIndex, List<String> actionNames, boolean isBackground) {
+        int firstStepIndex,
+        int lastStepIndex,
+        List<String> actionNames,
+        boolean isBackground,
+        String outcome) {
 
     private static final int MAX_PERIOD = 8;
     private static final int MIN_REPETITIONS = 3;
@@ -24,6 +30,11 @@ public record RepeatedSteps(
 
     public RepeatedSteps {
         actionNames = List.copyOf(actionNames);
+    }
+
+    public RepeatedSteps(
+            int firstStepIndex, int lastStepIndex, List<String> actionNames, boolean isBackground) {
+        this(firstStepIndex, lastStepIndex, actionNames, isBackground, "");
     }
 
     public RepeatedSteps(int firstStepIndex, int lastStepIndex, List<String> actionNames) {
@@ -74,7 +85,24 @@ public record RepeatedSteps(
 
     /// Returns the runs of ticks, which exclude the marked steps.
     public static List<RepeatedSteps> findTicks(Trace trace, List<Integer> marked) {
-        return findRunsOf(Step.Tick.class, "tick", trace, marked);
+        return findRunsOf(Step.Tick.class, "tick", trace, marked).stream()
+                .map(it ->
+                        new RepeatedSteps(
+                                it.firstStepIndex,
+                                it.lastStepIndex,
+                                it.actionNames,
+                                false,
+                                describeClocks(trace.stateAt(it.lastStepIndex))))
+                .toList();
+    }
+
+    /// Lists all clocks, also those that did not advance, because their difference is the skew.
+    private static String describeClocks(GlobalState state) {
+        var environment = state.environment().orElseThrow();
+        return state.hosts().stream()
+                .filter(host -> environment.clocks().containsKey(host.id()))
+                .map(host -> host.id() + " at " + environment.clock(host.id()).tick())
+                .collect(Collectors.joining(", "));
     }
 
     private static List<RepeatedSteps> findRunsOf(
@@ -127,7 +155,7 @@ public record RepeatedSteps(
         return firstStepIndex <= stepIndex && stepIndex <= lastStepIndex;
     }
 
-    /// Returns a title such as `20 × Beat` or `13 × (Beat, Hear, Hear)`.
+    /// Returns a title such as `13 × (Beat, Hear, Hear)` or `3 × tick: a0 at 2, b0 at 1`.
     public String title() {
         var joinedNames = String.join(", ", actionNames);
         if (isBackground) {
@@ -135,7 +163,8 @@ public record RepeatedSteps(
         }
         return (lastStepIndex - firstStepIndex + 1) / actionNames.size()
                 + " × "
-                + (actionNames.size() == 1 ? joinedNames : "(" + joinedNames + ")");
+                + (actionNames.size() == 1 ? joinedNames : "(" + joinedNames + ")")
+                + (outcome.isEmpty() ? "" : ": " + outcome);
     }
 
     /// Returns the hosts that take these steps, separated by commas.

@@ -89,7 +89,7 @@ public final class CondensedSequence {
                         collapsedRun = runIterator.hasNext() ? runIterator.next() : null;
                     }
                 } else if (!isLaneHidden(row.laneIndex())) {
-                    addRow(stepIndex, row.laneIndex(), row.title());
+                    addRow(row);
                 }
             }
             rowIndexByStep[fullSequence.rows().size()] = visibleRows.size();
@@ -113,19 +113,22 @@ public final class CondensedSequence {
                             .toList();
             if (!hostLanes.stream().allMatch(this::isLaneHidden)) {
                 addRow(
-                        collapsedRun.lastStepIndex(),
-                        hostLanes.size() == 1 ? hostLanes.getFirst() : -1,
-                        collapsedRun.title());
+                        new DiagramRow(
+                                collapsedRun.lastStepIndex(),
+                                hostLanes.size() == 1 ? hostLanes.getFirst() : -1,
+                                collapsedRun.title(),
+                                true));
             }
         }
 
-        private void addRow(int stepIndex, int laneIndex, String title) {
+        private void addRow(DiagramRow step) {
             visibleRows.add(
                     new DiagramRow(
                             visibleRows.size(),
-                            laneIndex < 0 ? -1 : visibleLaneIndexes[laneIndex],
-                            title));
-            stepIndexByRow.add(stepIndex);
+                            step.laneIndex() < 0 ? -1 : visibleLaneIndexes[step.laneIndex()],
+                            step.title(),
+                            step.isGlobal()));
+            stepIndexByRow.add(step.index());
         }
 
         VisibleSequence buildVisibleSequence() {

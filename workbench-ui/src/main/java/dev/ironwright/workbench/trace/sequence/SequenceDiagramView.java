@@ -16,6 +16,7 @@ import javafx.collections.ObservableSet;
 import javafx.collections.SetChangeListener;
 import javafx.geometry.Orientation;
 import javafx.geometry.Pos;
+import javafx.scene.control.Label;
 import javafx.scene.control.ScrollBar;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
@@ -34,6 +35,7 @@ import java.util.Optional;
 public final class SequenceDiagramView extends Region {
 
     private static final double KEY_SCROLL_DISTANCE = 60;
+    private static final double DETAILS_HEIGHT = 17;
 
     private final TraceSelection traceSelection;
     private final ObservableValue<Palette> palette;
@@ -41,6 +43,8 @@ public final class SequenceDiagramView extends Region {
     private final ScrollBar verticalScrollBar = createScrollBar(Orientation.VERTICAL);
     private final ScrollBar horizontalScrollBar = createScrollBar(Orientation.HORIZONTAL);
     private final Tooltip tooltip = new Tooltip();
+    private final Label detailsLabel = new Label();
+    private List<?> paintedFrame = List.of();
     private Viewport viewport = Viewport.empty();
     private boolean contentChanged = true;
     private boolean selectionChanged;
@@ -55,7 +59,10 @@ public final class SequenceDiagramView extends Region {
         this.traceSelection = traceSelection;
         this.palette = palette;
         getStyleClass().add("sequence");
-        getChildren().addAll(canvas, verticalScrollBar, horizontalScrollBar);
+        getChildren().addAll(canvas, detailsLabel, verticalScrollBar, horizontalScrollBar);
+        detailsLabel.getStyleClass().add("step-messages");
+        detailsLabel.setManaged(false);
+        Buttons.showHelpOnHover(detailsLabel);
         setMinSize(0, 0);
         tooltip.setWrapText(true);
         tooltip.setMaxWidth(520);
@@ -130,20 +137,9 @@ public final class SequenceDiagramView extends Region {
                 .toList();
     }
 
-    private SequenceLayout.PaneOptions layoutOptions(VisibleSequence visible) {
-        int row = visible.rowOfStep(traceSelection.selectedStateIndexProperty().get());
-        // Selecting a step without further details needs no new layout.
-        boolean hasDetails =
-                visible.sequence().arrows().stream()
-                        .filter(it -> it.sendRow() == row || it.endRow() == row)
-                        .anyMatch(it ->
-                                !it.shortLabel().equals(it.label()) || !it.statusText().isEmpty());
-        boolean showsAllHosts =
-                visible.sequence()
-                        .lanes()
-                        .equals(traceSelection.sequenceDiagramProperty().get().lanes());
-        return new SequenceLayout.PaneOptions(
-                hasDetails ? row : -1, columns.filter(_ -> showsAllHosts));
+    private Optional<SequenceLayout.Columns> columnsFor(VisibleSequence visible) {
+        var allLanes = traceSelection.sequenceDiagramProperty().get().lanes();
+        return columns.filter(_ -> visible.sequence().lanes().equals(allLanes));
     }
 
     public double zoomFactor() {
@@ -205,7 +201,7 @@ public final class SequenceDiagramView extends Region {
     }
 
     private Viewport scrolledToSelection(Viewport baseViewport) {
-        return baseViewport.scrolledToRow(
+        return baseViewport.scrolledToStep(
                 baseViewport
                         .layout()
                         .visibleSequence()
@@ -214,12 +210,11 @@ public final class SequenceDiagramView extends Region {
 
     private void onMousePressed(MouseEvent event) {
         requestFocus();
-        traceSelection.selectState(
-                visibleSequence().stepOfRow(viewport.rowAt(canvas.logicalY(event))));
+        traceSelection.selectState(stepAt(event));
     }
 
     private void onMouseMoved(MouseEvent event) {
-        int stepIndex = visibleSequence().stepOfRow(viewport.rowAt(canvas.logicalY(event)));
+        int stepIndex = stepAt(event);
         if (stepIndex < 0 || stepIndex >= traceSelection.stepRowsProperty().get().size()) {
             Tooltip.uninstall(canvas, tooltip);
             return;
@@ -301,20 +296,48 @@ public final class SequenceDiagramView extends Region {
         scrollBar.setValue(scrollPosition);
     }
 
+    /// Paints the canvas, unless it already shows this drawing. A layout pass of any ancestor
+    /// reaches this view, and software rendering makes each repaint expensive.
     private void paint() {
+        var drawing =
+                new SequenceDrawing(
+                        viewport.layout(),
+                        palette.getValue().isDark() ? PictureColours.DARK : PictureColours.LIGHT,
+                        viewport.visibleArea(),
+                        selectedStep(),
+                        divergenceRow());
+        var frame = List.of(drawing, canvas.getWidth(), canvas.getHeight());
+        if (frame.equals(paintedFrame)) {
+            return;
+        }
+        paintedFrame = frame;
         var graphics = canvas.graphics();
         graphics.clearRect(0, 0, getWidth(), getHeight());
         graphics.save();
         graphics.scale(viewport.zoomFactor(), viewport.zoomFactor());
-        new SequenceDrawing(
-                        viewport.layout(),
-                        palette.getValue().isDark() ? PictureColours.DARK : PictureColours.LIGHT,
-                        viewport.visibleArea(),
-                        visibleSequence()
-                                .rowOfStep(traceSelection.selectedStateIndexProperty().get()),
-                        divergenceRow())
-                .draw(new CanvasPen(graphics));
+        drawing.draw(new CanvasPen(graphics));
         graphics.restore();
+    }
+
+    private int selectedStep() {
+        return visibleSequence().rowOfStep(traceSelection.selectedStateIndexProperty().get());
+    }
+
+    private int stepAt(MouseEvent event) {
+        return visibleSequence()
+                .stepOfRow(viewport.stepAt(canvas.logicalX(event), canvas.logicalY(event)));
+    }
+
+    /// Shows the selected step in full, on a line of fixed height, so that selecting moves nothing.
+    private void showDetails() {
+        var text =
+                viewport.layout()
+                        .titleOf(selectedStep())
+                        .filter(it -> it.row().index() > 0 || !it.details().isEmpty())
+                        .map(it -> (it.row().title() + " " + it.details()).strip())
+                        .orElse("");
+        detailsLabel.setText(text);
+        detailsLabel.setAccessibleHelp(text.isEmpty() ? null : text);
     }
 
     private int divergenceRow() {
@@ -328,34 +351,28 @@ public final class SequenceDiagramView extends Region {
 
     @Override
     protected void layoutChildren() {
+        double height = Math.max(0, getHeight() - DETAILS_HEIGHT);
         if (contentChanged
                 || selectionChanged
                 || getWidth() != viewport.paneWidth()
-                || getHeight() != viewport.paneHeight()) {
-            var visibleSequence =
-                    contentChanged ? CondensedSequence.of(traceSelection) : visibleSequence();
+                || height != viewport.paneHeight()) {
+            var visible = contentChanged ? CondensedSequence.of(traceSelection) : visibleSequence();
             contentChanged = false;
             selectionChanged = false;
             setViewport(
                     scrolledToSelection(
                             viewport.withContent(
-                                    visibleSequence,
-                                    getWidth(),
-                                    getHeight(),
-                                    layoutOptions(visibleSequence))));
+                                    visible, getWidth(), height, columnsFor(visible))));
+            showDetails();
         }
-        canvas.setLogicalSize(getWidth(), getHeight());
+
+        canvas.setLogicalSize(getWidth(), height);
+        detailsLabel.resizeRelocate(0, height, getWidth(), DETAILS_HEIGHT);
         double headerHeight = SequenceLayout.HEADER_HEIGHT * viewport.zoomFactor();
+        double barSize = Viewport.SCROLL_BAR_SIZE;
         verticalScrollBar.resizeRelocate(
-                getWidth() - Viewport.SCROLL_BAR_SIZE,
-                headerHeight,
-                Viewport.SCROLL_BAR_SIZE,
-                getHeight() - headerHeight);
-        horizontalScrollBar.resizeRelocate(
-                0,
-                getHeight() - Viewport.SCROLL_BAR_SIZE,
-                getWidth() - Viewport.SCROLL_BAR_SIZE,
-                Viewport.SCROLL_BAR_SIZE);
+                getWidth() - barSize, headerHeight, barSize, height - headerHeight);
+        horizontalScrollBar.resizeRelocate(0, height - barSize, getWidth() - barSize, barSize);
         paint();
     }
 }

@@ -7,13 +7,14 @@ import dev.ironwright.diagrams.SequenceLayout;
 import dev.ironwright.diagrams.VisibleSequence;
 
 import java.awt.geom.Rectangle2D;
+import java.util.Comparator;
 import java.util.Optional;
 
 /// The scroll position and zoom factor of a sequence diagram in a pane.
 ///
 /// @param paneWidth the pane's width, in the window's units like `paneHeight`
 /// @param scrollX the horizontal scroll position, in the layout's units like `scrollY`
-/// @param options the layout's options, with columns in the window's units
+/// @param columns the requested positions of the lifelines, in the window's units
 record Viewport(
         SequenceLayout layout,
         double paneWidth,
@@ -21,7 +22,7 @@ record Viewport(
         double zoomFactor,
         double scrollX,
         double scrollY,
-        SequenceLayout.PaneOptions options) {
+        Optional<SequenceLayout.Columns> columns) {
 
     /// The thickness of a scroll bar.
     static final double SCROLL_BAR_SIZE = 8;
@@ -31,7 +32,7 @@ record Viewport(
     private static final double MAX_ZOOM = 2.5;
 
     /// How much of the adjacent rows is shown with a selected one.
-    private static final double MAX_CONTEXT_MARGIN = 48;
+    private static final double MAX_CONTEXT_MARGIN = 28;
 
     static Viewport empty() {
         return new Viewport(
@@ -41,7 +42,7 @@ record Viewport(
                 1,
                 0,
                 0,
-                SequenceLayout.PaneOptions.NONE);
+                Optional.empty());
     }
 
     /// Returns the visible part of the layout.
@@ -62,20 +63,20 @@ record Viewport(
     }
 
     Viewport withContent(VisibleSequence visibleSequence, double newWidth, double newHeight) {
-        return withContent(visibleSequence, newWidth, newHeight, options);
+        return withContent(visibleSequence, newWidth, newHeight, columns);
     }
 
     Viewport withContent(
             VisibleSequence visibleSequence,
             double newWidth,
             double newHeight,
-            SequenceLayout.PaneOptions newOptions) {
-        return newOptions.equals(options)
+            Optional<SequenceLayout.Columns> newColumns) {
+        return newColumns.equals(columns)
                         && visibleSequence.equals(layout.visibleSequence())
                         && newWidth == paneWidth
-                ? new Viewport(layout, paneWidth, newHeight, zoomFactor, scrollX, scrollY, options)
+                ? new Viewport(layout, paneWidth, newHeight, zoomFactor, scrollX, scrollY, columns)
                         .scrolledTo(scrollX, scrollY)
-                : withNewLayout(visibleSequence, newWidth, newHeight, zoomFactor, newOptions);
+                : withNewLayout(visibleSequence, newWidth, newHeight, zoomFactor, newColumns);
     }
 
     Viewport withZoom(double newZoomFactor) {
@@ -84,7 +85,7 @@ record Viewport(
                 paneWidth,
                 paneHeight,
                 Math.clamp(newZoomFactor, MIN_ZOOM, MAX_ZOOM),
-                options);
+                columns);
     }
 
     /// Lays the diagram out again, keeping the same row at the top.
@@ -93,18 +94,13 @@ record Viewport(
             double newWidth,
             double newHeight,
             double newZoom,
-            SequenceLayout.PaneOptions newOptions) {
-        var columns =
-                newOptions
-                        .columns()
-                        .map(it ->
-                                new SequenceLayout.Columns(
-                                        it.firstX() / newZoom, it.spacing() / newZoom));
+            Optional<SequenceLayout.Columns> newColumns) {
+        var zoomedColumns =
+                newColumns.map(it ->
+                        new SequenceLayout.Columns(it.firstX() / newZoom, it.spacing() / newZoom));
         var newLayout =
                 SequenceLayout.fittedToWidth(
-                        visibleSequence,
-                        (newWidth - SCROLL_BAR_SIZE) / newZoom,
-                        new SequenceLayout.PaneOptions(newOptions.detailedRow(), columns));
+                        visibleSequence, (newWidth - SCROLL_BAR_SIZE) / newZoom, zoomedColumns);
         int rowIndex = layout.nearestRowAt(scrollY);
         double newScrollY =
                 rowIndex < 0 || rowIndex >= newLayout.rowLayouts().size()
@@ -112,7 +108,7 @@ record Viewport(
                         : scrollY
                                 - layout.rowLayouts().get(rowIndex).topY()
                                 + newLayout.rowLayouts().get(rowIndex).topY();
-        return new Viewport(newLayout, newWidth, newHeight, newZoom, 0, 0, newOptions)
+        return new Viewport(newLayout, newWidth, newHeight, newZoom, 0, 0, newColumns)
                 .scrolledTo(scrollX, newScrollY);
     }
 
@@ -124,7 +120,7 @@ record Viewport(
                 zoomFactor,
                 Math.clamp(newX, 0, maxScrollX()),
                 Math.clamp(newY, 0, maxScrollY()),
-                options);
+                columns);
     }
 
     /// Zooms out from the normal size until the whole diagram is visible, but keeps it legible.
@@ -140,12 +136,14 @@ record Viewport(
         return candidateViewport.scrolledTo(0, 0);
     }
 
-    /// Scrolls as little as possible to show a row, giving priority to its title.
-    Viewport scrolledToRow(int rowIndex) {
-        if (rowIndex < 0 || rowIndex >= layout.rowLayouts().size()) {
+    /// Scrolls as little as possible to show a visible step, giving priority to its title.
+    Viewport scrolledToStep(int step) {
+        var stepTitle = layout.titleOf(step);
+        if (stepTitle.isEmpty()) {
             return this;
         }
-        var rowBand = layout.rowLayouts().get(rowIndex);
+        var title = stepTitle.get().bounds();
+        var rowBand = layout.rowLayouts().get(layout.rowOf(step));
         var visibleArea = visibleArea();
         double contextMargin =
                 Math.clamp(
@@ -155,25 +153,32 @@ record Viewport(
         double newScrollY =
                 Math.max(scrollY, rowBand.bottomY() + contextMargin - visibleArea.getHeight());
         newScrollY = Math.min(newScrollY, rowBand.topY() - contextMargin);
-        newScrollY =
-                Math.max(newScrollY, rowBand.titleBounds().getMaxY() - visibleArea.getHeight());
+        newScrollY = Math.max(newScrollY, title.getMaxY() - visibleArea.getHeight());
         double newScrollX =
-                Math.max(
-                        scrollX,
-                        rowBand.titleBounds().getMaxX()
-                                + 2 * SCROLL_BAR_SIZE
-                                - visibleArea.getWidth());
+                Math.max(scrollX, title.getMaxX() + 2 * SCROLL_BAR_SIZE - visibleArea.getWidth());
         return scrolledTo(
-                Math.min(
-                        newScrollX,
-                        rowBand.titleBounds().getMinX()
-                                - layout.gutterWidth()
-                                - 3 * SCROLL_BAR_SIZE),
+                Math.min(newScrollX, title.getMinX() - layout.gutterWidth() - 3 * SCROLL_BAR_SIZE),
                 newScrollY);
     }
 
-    /// Returns the row at a height in the pane, or -1 if there is none.
-    int rowAt(double paneY) {
+    /// Returns the visible step whose title is nearest to a point in its row, or -1 outside the rows.
+    int stepAt(double paneX, double paneY) {
+        int rowIndex = rowAt(paneY);
+        if (rowIndex < 0) {
+            return -1;
+        }
+        double x = paneX / zoomFactor + scrollX;
+        return layout.rowLayouts().get(rowIndex).steps().stream()
+                .min(
+                        Comparator.comparingDouble(it ->
+                                Math.abs(it.bounds().getCenterX() - x)
+                                        - it.bounds().getWidth() / 2))
+                .orElseThrow()
+                .row()
+                .index();
+    }
+
+    private int rowAt(double paneY) {
         double layoutY = paneY / zoomFactor - HEADER_HEIGHT + scrollY;
         int rowIndex = layout.nearestRowAt(layoutY);
         return layoutY < scrollY

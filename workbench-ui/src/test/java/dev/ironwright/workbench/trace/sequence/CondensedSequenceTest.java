@@ -112,7 +112,7 @@ class CondensedSequenceTest {
                                         it.title())));
         var fullSequence = new SequenceDiagram(fullSequence().lanes(), rows, List.of());
         assertEquals(
-                new DiagramRow(2, 1, "10 × Beat"),
+                new DiagramRow(2, 1, "10 × Beat", true),
                 CondensedSequence.of(fullSequence, Set.of(), beats).sequence().rows().get(2));
         var condensed = CondensedSequence.of(fullSequence, Set.of("b0"), beats);
         assertEquals(List.of(0, 1, 12, 13), condensed.stepIndexByRow().asList());

@@ -15,6 +15,7 @@ import dev.ironwright.diagrams.VisibleSequence;
 import org.junit.jupiter.api.Test;
 
 import java.awt.geom.Rectangle2D;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -47,13 +48,28 @@ class ViewportTest {
     @Test
     void clickMapsToItsRowAtAnyZoom() {
         for (double zoom : new double[] {0.5, 1, 2}) {
-            var viewport = viewport(3, 100).withZoom(zoom).scrolledToRow(50);
+            var viewport = viewport(3, 100).withZoom(zoom).scrolledToStep(50);
             double y = (box(viewport, 50).getCenterY() - viewport.scrollY() + HEADER_HEIGHT) * zoom;
-            assertEquals(50, viewport.rowAt(y));
-            assertEquals(-1, viewport.rowAt(HEADER_HEIGHT * zoom - 1));
+            assertEquals(50, viewport.stepAt(0, y));
+            assertEquals(-1, viewport.stepAt(0, HEADER_HEIGHT * zoom - 1));
         }
-        assertEquals(-1, viewport(3, 2).rowAt(390));
-        assertEquals(-1, Viewport.empty().rowAt(100));
+        assertEquals(-1, viewport(3, 2).stepAt(0, 390));
+        assertEquals(-1, Viewport.empty().stepAt(0, 100));
+    }
+
+    @Test
+    void eachStepOfASharedRowIsSelectedByAClickOnIt() {
+        var lanes = IntStream.range(0, 4).mapToObj(i -> new Lane("host" + i, 0)).toList();
+        var rows = IntStream.range(0, 4).mapToObj(i -> new DiagramRow(i, 3 - i, "Step")).toList();
+        var sequence = VisibleSequence.of(new SequenceDiagram(lanes, rows, List.of()));
+        var viewport = Viewport.empty().withContent(sequence, 600, 400);
+
+        assertEquals(1, viewport.layout().rowLayouts().size());
+        for (int step = 0; step < rows.size(); step++) {
+            var title = viewport.layout().titleOf(step).orElseThrow().bounds();
+            assertEquals(
+                    step, viewport.stepAt(title.getMinX(), title.getCenterY() + HEADER_HEIGHT));
+        }
     }
 
     @Test
@@ -67,11 +83,11 @@ class ViewportTest {
 
     @Test
     void selectedStepIsScrolledIntoView() {
-        var scrolled = viewport(40, 10_000).scrolledToRow(9030);
+        var scrolled = viewport(40, 10_000).scrolledToStep(9030);
         assertTrue(scrolled.visibleArea().contains(box(scrolled, 9030)));
-        assertEquals(scrolled, scrolled.scrolledToRow(9030));
-        assertEquals(0, scrolled.scrolledToRow(0).scrollY());
-        assertEquals(0, scrolled.scrolledToRow(0).scrollX());
+        assertEquals(scrolled, scrolled.scrolledToStep(9030));
+        assertEquals(0, scrolled.scrolledToStep(0).scrollY());
+        assertEquals(0, scrolled.scrolledToStep(0).scrollX());
     }
 
     @Test
