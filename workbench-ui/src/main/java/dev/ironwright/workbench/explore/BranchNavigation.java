@@ -18,6 +18,17 @@ public final class BranchNavigation implements TraceViewModel.Navigation {
 
     BranchNavigation(ExploreViewModel explore) {
         this.explore = explore;
+        explore.positionChangeCountProperty().subscribe((_, _) -> stopPlayingAtVerdict());
+    }
+
+    /// A replay of the checker's trace must not continue with automatic steps.
+    private void stopPlayingAtVerdict() {
+        if (isOnCheckedTrace()
+                && explore.explorationTree()
+                        .flatMap(it -> it.currentNode().lastVisitedChild())
+                        .isEmpty()) {
+            explore.playback().playingProperty().set(false);
+        }
     }
 
     /// Shows a trace at its opening state. It joins the current exploration if it belongs to the
@@ -83,6 +94,13 @@ public final class BranchNavigation implements TraceViewModel.Navigation {
     public void dismissTraces() {
         explore.traceViewModel().offerTraces(List.of());
         if (isOnCheckedTrace()) {
+            explore.closeExploration();
+        }
+    }
+
+    /// Closes the exploration if any of its branches is a trace of the checker.
+    public void closeIfChecked() {
+        if (explore.explorationTree().flatMap(ExplorationTree::latestCheckedTrace).isPresent()) {
             explore.closeExploration();
         }
     }

@@ -325,6 +325,7 @@ public class WindowState {
         if (enabled) {
             searchRun.stopSearch();
             trace.offerTraces(List.of());
+            explore.branches().closeIfChecked();
             currentPage.set(Page.EXPLORE);
         }
     }

@@ -45,6 +45,18 @@ class LastSessionWindowTest {
         }
     }
 
+    @Test
+    void storedTracePageOpensTheExplorePage() {
+        var settings = Settings.inMemory();
+        settings.put("model", "lock");
+        settings.put("page", "TRACE");
+        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800, settings)) {
+            Fx.run(() -> new LastSession(settings).reopen(window.model()));
+            awaitExplorePage(window);
+            assertEquals("lock", window.text("#explorations"));
+        }
+    }
+
     private static void awaitExplorePage(OpenWindow window) {
         window.await(window.model().pageProperty(), Page.EXPLORE::equals);
         ExploreWindowTest.settle(window);

@@ -23,7 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Tests the overview on the Trace page.
+/// Tests the overview of a counterexample.
 @Tag("integration")
 class OverviewWindowTest {
 
