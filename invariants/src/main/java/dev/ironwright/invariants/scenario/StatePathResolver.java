@@ -71,6 +71,15 @@ final class StatePathResolver {
                                 "%s is never %s; use one of %s"
                                         .formatted(condition.fieldPath(), expected, constants));
             }
+            case PathResolution.ResolvedValue(var value, Class<?> type)
+                    when type.isSealed()
+                            && expected instanceof ValuePattern.WordPattern(var word)
+                            && word.matches("\\p{Lu}\\w*")
+                            && !expected.matches(value)
+                            && !caseNames(type).contains(word) ->
+                    Optional.of(
+                            "%s is never %s; use one of %s, or quote the text"
+                                    .formatted(condition.fieldPath(), word, caseNames(type)));
             case PathResolution.ResolvedValue(Number _, var _)
                     when expected instanceof ValuePattern.WordPattern(var operand)
                             && Character.isLetter(operand.charAt(0))
@@ -81,6 +90,17 @@ final class StatePathResolver {
                     Optional.of(reason);
             case PathResolution.ResolvedValue _ -> Optional.empty();
         };
+    }
+
+    private static List<String> caseNames(Class<?> type) {
+        if (type.isEnum()) {
+            return Arrays.stream(type.getEnumConstants()).map(Object::toString).toList();
+        }
+        return type.isSealed()
+                ? Arrays.stream(type.getPermittedSubclasses())
+                        .flatMap(it -> caseNames(it).stream())
+                        .toList()
+                : List.of(type.getSimpleName());
     }
 
     /// Grades the answer to a question. The answer must be a literal value, not another path.

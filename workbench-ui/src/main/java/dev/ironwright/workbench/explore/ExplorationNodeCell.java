@@ -6,6 +6,7 @@ import dev.ironwright.reports.TraceTree;
 import dev.ironwright.reports.ValueText;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
+import dev.ironwright.workbench.explore.tree.SavedAnswer;
 import dev.ironwright.workbench.theme.Icons;
 
 import javafx.css.PseudoClass;
@@ -72,7 +73,10 @@ final class ExplorationNodeCell extends TreeCell<VisitedRow> {
     private void showRow(VisitedRow row) {
         switch (row) {
             case VisitedRow.StateRow(var node) -> {
-                setGraphic(withVerdict(withDroppedBranches(createRow(node), node), node));
+                setGraphic(
+                        withVerdict(
+                                withAnswers(withDroppedBranches(createRow(node), node), node),
+                                node));
                 setTooltip(Buttons.createTooltip(tooltipText(node)));
             }
             case VisitedRow.CommandRow(var title, var stepNodes) -> {
@@ -90,6 +94,21 @@ final class ExplorationNodeCell extends TreeCell<VisitedRow> {
             case VisitedRow.RoleChangeRow(var node, var description) ->
                     showNumberedText(node, description, "visit-role");
         }
+    }
+
+    private static Node withAnswers(Node row, ExplorationNode node) {
+        var answers = SavedAnswer.allOf(node);
+        if (answers.isEmpty()) {
+            return row;
+        }
+        var rows = new VBox(row);
+        for (var it : answers) {
+            rows.getChildren()
+                    .addAll(
+                            styledLabel(it.question() + "?", "visit-verdict"),
+                            styledLabel(it.answer(), "visit-verdict"));
+        }
+        return rows;
     }
 
     /// Adds the title of the checker's trace that ends in a state.
@@ -229,6 +248,7 @@ final class ExplorationNodeCell extends TreeCell<VisitedRow> {
                     node.firstReachedGoals().forEach(goal -> lines.add("⚑ reaches " + goal));
                 });
         node.notes().forEach(lines::add);
+        SavedAnswer.allOf(node).forEach(it -> lines.add(it.question() + "? " + it.answer()));
         lines.addAll(node.droppedBranchMessages());
         return String.join("\n", lines);
     }

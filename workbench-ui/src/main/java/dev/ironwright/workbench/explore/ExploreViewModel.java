@@ -56,6 +56,7 @@ public final class ExploreViewModel {
     private final BranchNavigation branches = new BranchNavigation(this);
     private final ExecutionDiagrams diagrams;
     private final ShortestPathViewModel shortestPath;
+    private final AskViewModel ask;
     private final ScenarioViewModel scenario;
     private final ExplorationHistory explorationHistory = new ExplorationHistory();
     private final PlaybackViewModel playback;
@@ -79,6 +80,7 @@ public final class ExploreViewModel {
                 new PathDiagrams(
                         traceViewModel, diagrams, threads, this::onNotesChanged, this::showError);
         shortestPath = new ShortestPathViewModel(this, threads);
+        ask = new AskViewModel(this, threads);
         scenario = new ScenarioViewModel(this, services, threads, exportWriter);
         playback = new PlaybackViewModel(this, threads);
 
@@ -146,6 +148,10 @@ public final class ExploreViewModel {
 
     public ExecutionDiagrams diagrams() {
         return diagrams;
+    }
+
+    public AskViewModel ask() {
+        return ask;
     }
 
     public ShortestPathViewModel shortestPath() {
@@ -260,6 +266,7 @@ public final class ExploreViewModel {
         errorMessage.set("");
         if (session.get().filter(newSession::hasSameTree).isEmpty()) {
             shortestPath.cancel();
+            ask.reset();
             session.get()
                     .ifPresent(previousSession -> scenario.storeMetadata(previousSession.tree()));
             pathDiagrams.clear();
@@ -329,6 +336,7 @@ public final class ExploreViewModel {
         playback.pause();
         playback.onPositionChanged();
         shortestPath.cancel();
+        ask.reset();
         session.get().ifPresent(previousSession -> scenario.storeMetadata(previousSession.tree()));
         session.set(Optional.empty());
         initialStates.set(List.of());
@@ -447,6 +455,7 @@ public final class ExploreViewModel {
         explorationHistory.recordMove(new ExplorationHistory.Location(currentSession, node));
         var pathNodes = visiblePath(currentSession.tree());
         shortestPath.onPositionChanged();
+        ask.onPositionChanged();
         scenario.clearSavedMessage();
         playback.onPositionChanged();
         var checked =

@@ -46,6 +46,10 @@ public final class PlaybackViewModel {
     private final Deque<Consumer<AvailableSteps>> pendingCommands = new ArrayDeque<>();
 
     private StepScheduler playScheduler = StepScheduler.forPlayback(random.split());
+
+    /// The path that is being played, if playing stops at its end.
+    private List<ExplorationNode> playedPath = List.of();
+
     private boolean isRunningCommands;
 
     /// Whether a run was cancelled by the move that is being made.
@@ -58,7 +62,10 @@ public final class PlaybackViewModel {
                 .subscribe((_, _) -> runPendingCommands());
         this.exploreViewModel = exploreViewModel;
         schedulerJob = new BackgroundJob<>(threads);
-        isPlaying.subscribe((_, _) -> playScheduler = StepScheduler.forPlayback(random.split()));
+        isPlaying.subscribe((_, _) -> {
+            playScheduler = StepScheduler.forPlayback(random.split());
+            playedPath = List.of();
+        });
         // The status line shows one message, so a newer one replaces that of the last run.
         exploreViewModel
                 .scenario()
@@ -85,6 +92,17 @@ public final class PlaybackViewModel {
         return resultMessage.getReadOnlyProperty();
     }
 
+    /// Plays a path of the tree from its first state, and stops in its last.
+    void play(List<ExplorationNode> path) {
+        pause();
+        var tree = exploreViewModel.explorationTree().orElseThrow();
+        tree.moveTo(path.getLast());
+        tree.moveTo(path.getFirst());
+        exploreViewModel.onPositionChanged();
+        isPlaying.set(true);
+        playedPath = path;
+    }
+
     /// Takes one step: along the path ahead if there is one, and otherwise an automatic one.
     public void playNextStep() {
         var availableSteps = exploreViewModel.availableSteps();
@@ -94,7 +112,12 @@ public final class PlaybackViewModel {
                 || !exploreViewModel.actionList().isLoadedFor(currentNode.get())) {
             return;
         }
-        if (currentNode.get().lastVisitedChild().isPresent()) {
+        int nextIndex = playedPath.indexOf(currentNode.get()) + 1;
+        if (nextIndex > 0 && nextIndex < playedPath.size()) {
+            exploreViewModel.explorationTree().orElseThrow().moveTo(playedPath.get(nextIndex));
+            isPlaying.set(nextIndex < playedPath.size() - 1);
+            exploreViewModel.onPositionChanged();
+        } else if (currentNode.get().lastVisitedChild().isPresent()) {
             exploreViewModel.stepForward();
         } else if (availableSteps.isPresent()) {
             var scheduler = playScheduler;

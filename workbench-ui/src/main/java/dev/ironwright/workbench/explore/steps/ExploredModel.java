@@ -3,6 +3,7 @@ package dev.ironwright.workbench.explore.steps;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.MapMaker;
 
+import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
@@ -10,6 +11,8 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.tables.InboxActions;
 import dev.ironwright.invariants.scenario.BoundLifter;
 import dev.ironwright.operations.explore.PossibleSteps;
+import dev.ironwright.operations.explore.Question;
+import dev.ironwright.operations.explore.QuestionSearch;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
@@ -41,6 +44,7 @@ public final class ExploredModel {
     private final Supplier<Instance> enlargedInstance;
     private final Supplier<InteractiveExplorer> enlargedExploration;
     private final PossibleSteps possibleSteps;
+    private final Plan questionPlan;
 
     /// Keyed by the identity of a visited state, which also determines its bounds.
     private final Map<GlobalState, Map<Packet<?>, PacketRefusal>> refusalsByState =
@@ -53,6 +57,8 @@ public final class ExploredModel {
             Instance boundedInstance,
             Plan plan) {
         this.boundedInstance = boundedInstance;
+        // The other options of a check would make the answers differ from those of `scenario`.
+        questionPlan = Plan.DEFAULT.withWorkers(plan.workers());
         boundedExploration = explorationFactory.createExplorer(boundedInstance, plan);
         enlargedInstance = Suppliers.memoize(() -> BoundLifter.liftBounds(boundedInstance));
         enlargedExploration =
@@ -94,7 +100,12 @@ public final class ExploredModel {
                 .toList();
     }
 
-    public PossibleSteps possibleSteps() {
+    public QuestionSearch searchFor(
+            Question question, PossibleSteps.Position start, Control control) {
+        return new QuestionSearch(possibleSteps, start, question, questionPlan, control);
+    }
+
+    PossibleSteps possibleSteps() {
         return possibleSteps;
     }
 

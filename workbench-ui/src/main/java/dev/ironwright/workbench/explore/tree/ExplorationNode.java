@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// A node in the tree of interactively visited states. A state has several nodes if it is reached
@@ -221,6 +222,10 @@ public final class ExplorationNode {
         if (!annotations.contains(line)) {
             annotations.add(line);
         }
+    }
+
+    void removeAnnotations(Predicate<ScenarioLine> matches) {
+        annotations.removeIf(matches);
     }
 
     public void clearNotes() {
