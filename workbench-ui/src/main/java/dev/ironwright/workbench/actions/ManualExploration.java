@@ -85,6 +85,8 @@ public final class ManualExploration {
         var editorModelName = workbench.source().modelNameOrPathProperty().get();
         exploredModel
                 .filter(_ -> workbench.pageProperty().get() == Page.EXPLORE && !hasCheckedTrace())
+                // A replay under a variant is a detour, after which the editor must be unchanged.
+                .filter(_ -> workbench.explore().presentation().whatIf().variantName().isEmpty())
                 // The user may have opened another model while this exploration was starting.
                 .filter(it ->
                         !editorSubjects.contains(it) || modelNameAtStart.equals(editorModelName))

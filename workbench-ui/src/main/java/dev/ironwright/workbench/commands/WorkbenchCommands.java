@@ -101,7 +101,7 @@ public record WorkbenchCommands(
                     isSourceWritable.or(isExplorePageOpen),
                     () -> {
                         if (isExplorePageOpen.get() && !source.hasUnsavedChangesProperty().get()) {
-                            workbench.explore().scenario().saveAs(choosers);
+                            workbench.explore().scenario().save(choosers);
                         } else {
                             source.saveAndCompile();
                         }

@@ -51,7 +51,7 @@ final class MoreMenu extends MenuButton {
                         item("scenario-notes", "Title and notes", sidebar::showScenario),
                         item(
                                 "save-scenario",
-                                Shortcut.SAVE.label("Save all branches as a scenario…"),
+                                "Save all branches as a scenario…",
                                 () -> viewModel.scenario().saveAs(fileChoosers)),
                         item("save-trace", commands.saveTrace()),
                         item(

@@ -67,6 +67,7 @@ public final class PresentationViewModel {
                             pendingNextPart = Optional.empty();
                         }));
         quiz.openedScenarioProperty().subscribe(_ -> showCurrentState());
+        exploreViewModel.playback().playingProperty().subscribe((_, _) -> playUpToQuestion());
         exploreViewModel
                 .presentationModeProperty()
                 .subscribe(_ -> {
@@ -83,6 +84,21 @@ public final class PresentationViewModel {
         lecture().ifPresent(it -> it.onPositionChanged(followsLectureStrictly()));
         showCurrentState();
         describeCurrentStep();
+        playUpToQuestion();
+    }
+
+    /// Keeps playback from continuing with steps of its own where a question hides the lecture's.
+    private void playUpToQuestion() {
+        var playback = exploreViewModel.playback();
+        if (playback.playingProperty().get()
+                && isOnLecture()
+                && quiz.currentQuestion().isPresent()) {
+            quiz.unlockLeadingSteps();
+            if (lecture().orElseThrow().isAtEnd()) {
+                playback.stop();
+                showQuestionOrNextState(0);
+            }
+        }
     }
 
     private void describeCurrentStep() {

@@ -77,7 +77,7 @@ public final class WhatIfViewModel {
     }
 
     /// Returns the name of the model, if the current exploration is such a replay.
-    Optional<String> variantName() {
+    public Optional<String> variantName() {
         return origin().flatMap(_ -> explore.configuredModel()).map(ConfiguredModel::name);
     }
 
@@ -179,7 +179,7 @@ public final class WhatIfViewModel {
                         .map(VariantDifference::description)
                         .orElse(
                                 "This execution is the same, and no new step is possible in its"
-                                    + " states.");
+                                        + " states.");
         tree.currentNode()
                 .addAnnotation(new ScenarioLine.NoteLine(0, alternative.summary() + " " + finding));
         return new ExplorationSession(

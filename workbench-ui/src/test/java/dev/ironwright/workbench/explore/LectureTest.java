@@ -83,6 +83,19 @@ class LectureTest {
     }
 
     @Test
+    void playbackStopsAtTheNextQuestion() {
+        present(0);
+        var isPlaying = explore.playback().playingProperty();
+        isPlaying.set(true);
+        for (int i = 0; i < 10 && isPlaying.get(); i++) {
+            explore.playback().playNextStep();
+            settle();
+        }
+        assertEquals(6, current().depth());
+        assertTrue(presentation.slideProperty().get().askedQuestion().isPresent());
+    }
+
+    @Test
     void onlyAGradedScenarioLocksSteps() {
         explore.scenario().openScenario(LECTURE);
         settle();

@@ -77,17 +77,18 @@ class DetourWindowTest {
             }
             settle(window);
             assertShows(window, "proposer1", "proposed GREEN");
+            assertEquals("paxos", Fx.call(window.model().source().modelNameOrPathProperty()::get));
             window.press(KeyCode.PAGE_DOWN);
             assertSame(beforeVariant, current(window));
 
             pageTo(window, 19);
             assertShows(window, "learner0", "learned RED");
             window.press(KeyCode.ESCAPE);
-            save(window, folder);
+            saveTwice(window, folder);
         }
     }
 
-    private static void save(OpenWindow window, Path folder) throws IOException {
+    private static void saveTwice(OpenWindow window, Path folder) throws IOException {
         var scenario = window.model().explore().scenario();
         var file = folder.resolve("lecture.scenario");
         window.chooseScenario(file);
@@ -95,6 +96,12 @@ class DetourWindowTest {
         window.await(scenario.statusMessageProperty(), it -> it.startsWith("Saved"));
         assertTrue(Files.readString(file).contains("#@ stopped acceptor1"));
         window.screenshot("lecture-left-dark");
+
+        window.chooseScenario(folder.resolve("other.scenario"));
+        Fx.run(() -> scenario.setNote("The end."));
+        window.press(KeyCode.CONTROL, KeyCode.S);
+        window.await(scenario.statusMessageProperty(), it -> it.startsWith("Saved"));
+        assertTrue(Files.readString(file).contains("note: The end."), "no second prompt");
     }
 
     private static void pageTo(OpenWindow window, int depth) {

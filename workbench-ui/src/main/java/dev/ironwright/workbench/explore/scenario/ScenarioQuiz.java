@@ -127,8 +127,14 @@ public final class ScenarioQuiz {
         }
         if (currentQuestion().filter(question::equals).isPresent()) {
             var scenario = openedScenario.get().orElseThrow();
+            var replay = scenario.quizReplay().withCorrectAnswer(question);
+            // The steps that lead to a state stay visible between two questions about it.
+            boolean asksAgain =
+                    replay.firstUnsolvedQuestion()
+                            .filter(it -> it.stepCount() == question.stepCount())
+                            .isPresent();
             onStatesUnlocked.accept(
-                    scenario.withReplay(scenario.quizReplay().withCorrectAnswer(question)));
+                    scenario.withReplay(asksAgain ? replay.withLeadingSteps() : replay));
         }
         return true;
     }
