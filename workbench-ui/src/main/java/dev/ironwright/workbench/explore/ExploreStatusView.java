@@ -147,14 +147,15 @@ final class ExploreStatusView extends HBox {
                 : Optional.empty();
     }
 
-    /// This message stays until the user acts on it, so it includes the outcome of a save.
+    /// This message stays until the user acts on it, so it includes the outcome of a save. That
+    /// comes last, because a long path is truncated.
     private Optional<HBox> outdatedModel() {
         if (!context.isModelOutdated().getValue() || isPresenting()) {
             return Optional.empty();
         }
         var text =
-                viewModel.scenario().statusMessageProperty().get()
-                        + "  The model or its bounds have changed.";
+                "The model or its bounds have changed.  "
+                        + viewModel.scenario().statusMessageProperty().get();
         return information(
                 Feather.EDIT_3,
                 text.strip(),
