@@ -142,8 +142,10 @@ record PacketStatusExplainer(ManualExecution execution) {
     /// ones, such as the packet being outdated, would hide the original cause. However, a
     /// packet that is later acceptable without effect was only early, and counts as unused.
     private Optional<PacketRefusal> findFirstRefusal(Packet<?> packet, int sendRow, int lastRow) {
+        if (!execution.refusalFinder().apply(lastRow).containsKey(packet)) {
+            return Optional.empty();
+        }
         return IntStream.rangeClosed(sendRow, lastRow)
-                .filter(_ -> execution.refusalFinder().apply(lastRow).containsKey(packet))
                 .filter(rowIndex -> findBlockReason(packet, rowIndex).isEmpty())
                 .mapToObj(rowIndex -> execution.refusalFinder().apply(rowIndex).get(packet))
                 .filter(Objects::nonNull)

@@ -1,5 +1,6 @@
 package dev.ironwright.diagrams;
 
+import java.util.function.Supplier;
 import com.google.common.collect.Streams;
 
 import dev.ironwright.diagrams.SequenceDiagram.Arrow;
@@ -49,8 +50,7 @@ public final class SequenceLayout {
     /// The title of a step, in a box on its lifeline unless it belongs to no host.
     ///
     /// @param details the complete messages that the step sends and receives, and their outcomes
-    public record StepTitle(DiagramRow row, Label label, String details) {
-        public Rectangle2D bounds() {
+    public record StepTitle(DiagramRow row, Label label, Supplier<String> details) { public Rectangle2D bounds() {
             return label.bounds();
         }
     }

@@ -186,7 +186,7 @@ final class SequenceRowLayouter {
                     new StepTitle(
                             step,
                             new Label(label.text(), box, label.textRuns()),
-                            describeMessages(step)));
+                            () -> describeMessages(step)));
             var area = (Rectangle2D) box.clone();
             for (var openArrow : arriving) {
                 finishArrow(openArrow, box);
@@ -200,7 +200,7 @@ final class SequenceRowLayouter {
         if (specificationStep != null) {
             var span = new HorizontalSpan(rightX + END_DISTANCE, placer.pageSpan().right());
             var label = placer.placeTitle(specificationStep, cursorY, span, verticalLineXs());
-            titles.add(new StepTitle(specificationStep, label, ""));
+            titles.add(new StepTitle(specificationStep, label, () -> ""));
             labels.addTitle(specificationStep.laneIndex(), label.bounds());
         }
         return List.copyOf(titles);

@@ -33,6 +33,7 @@ final class PresentationPane extends Region {
         hostsHolder.getTransforms().add(hostsScale);
         getChildren().setAll(hostsHolder, captionsBox, diagramHolder);
         setMinSize(0, 0);
+visibleProperty().subscribe(this::requestLayout);
         setPrefSize(0, 0);
         hostsView.getContent().layoutBoundsProperty().subscribe(this::requestLayout);
     }
@@ -52,6 +53,7 @@ final class PresentationPane extends Region {
 
     @Override
     protected void layoutChildren() {
+ if (!isVisible()) { return; }
         double width = getWidth();
         double captionsHeight = captionsBox.prefHeight(width);
         double maxHostsHeight = Math.max(0, getHeight() - captionsHeight);

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.explore.hosts;
 
+import java.util.function.Supplier;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.workbench.explore.steps.EnabledStep;
 
@@ -17,7 +18,7 @@ public sealed interface ActionListRow {
     ///
     /// @param title the action and its arguments
     /// @param messageDetail the messages received and sent
-    /// @param effectSummary a one-line summary of the state change
+    /// @param effect compares the states, which is too slow to do for every step in advance
     /// @param isAmbiguous whether another step differs from this one only in its effect
 
     record StepEntry(
@@ -25,10 +26,14 @@ public sealed interface ActionListRow {
             EnabledStep enabledStep,
             String title,
             String messageDetail,
-            String effectSummary,
-            boolean isAmbiguous,
+            Supplier<String> effect, boolean isAmbiguous,
             StepMarker marker)
             implements ActionListRow {
+        /// Returns a one-line summary of the state change.
+        public String effectSummary() {
+            return effect.get();
+        }
+
         public Trace.Transition transition() {
             return enabledStep.transition();
         }
@@ -50,7 +55,7 @@ public sealed interface ActionListRow {
 
     /// Returns true if the row's text contains this lower-case word.
     default boolean containsTerm(String searchTerm) {
-        return searchableText().toLowerCase(Locale.ROOT).contains(searchTerm);
+        return searchTerm.isEmpty() || searchableText().toLowerCase(Locale.ROOT).contains(searchTerm);
     }
 
     private String searchableText() {
@@ -58,7 +63,7 @@ public sealed interface ActionListRow {
             case GroupHeader(var name, var _, var _) -> name;
             case StepEntry step ->
                     String.join(
-                            " ", step.hostName, step.title, step.messageDetail, step.effectSummary);
+                            " ", step.hostName, step.title, step.messageDetail, step.effectSummary());
             case DisabledAction(
                             var hostName,
                             var title,

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.explore.hosts;
 
+import com.google.common.base.Suppliers;
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
@@ -139,7 +140,7 @@ final class ActionRowBuilder {
                 row.enabledStep(),
                 row.title(),
                 row.messageDetail(),
-                row.effectSummary(),
+                row.effect(),
                 true,
                 row.marker());
     }
@@ -190,7 +191,7 @@ final class ActionRowBuilder {
                 enabledStep,
                 title,
                 messageDetail,
-                describeEffect(enabledStep.transition()),
+                Suppliers.memoize(() -> describeEffect(enabledStep.transition())),
                 false,
                 marker);
     }

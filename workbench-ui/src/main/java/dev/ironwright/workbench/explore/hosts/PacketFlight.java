@@ -19,10 +19,10 @@ import java.util.stream.Collectors;
 /// Moves the packets that a command has delivered from their senders' cards to their receivers'.
 /// The cards already show the new state, so no input waits for the animation.
 final class PacketFlight {
-    private static final Duration DURATION = Duration.millis(270);
+    private static final Duration DURATION = Duration.millis(250);
 
     /// Software rendering copies the whole window for each frame, so there are only a few.
-    private static final int FRAME_COUNT = 8;
+    private static final int FRAME_COUNT = 6;
 
     private static final int MAX_PACKETS = 6;
 

@@ -333,8 +333,8 @@ public final class SequenceDiagramView extends Region {
         var text =
                 viewport.layout()
                         .titleOf(selectedStep())
-                        .filter(it -> it.row().index() > 0 || !it.details().isEmpty())
-                        .map(it -> (it.row().title() + " " + it.details()).strip())
+                        .filter(it -> it.row().index() > 0 || !it.details().get().isEmpty())
+                        .map(it -> (it.row().title() + " " + it.details().get()).strip())
                         .orElse("");
         detailsLabel.setText(text);
         detailsLabel.setAccessibleHelp(text.isEmpty() ? null : text);
