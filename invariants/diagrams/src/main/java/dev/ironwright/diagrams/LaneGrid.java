@@ -40,7 +40,11 @@ record LaneGrid(
                         columns.firstX() - gutterWidth,
                         columns.spacing(),
                         paneWidth);
-        double margin = Math.min(aligned.sideMargin, paneWidth - aligned.lifelineX(laneCount - 1));
+        // On the left, the outermost track may use the free edge of the gutter.
+        double margin =
+                Math.min(
+                        aligned.sideMargin + TRACK_GAP,
+                        paneWidth - aligned.lifelineX(laneCount - 1));
         return margin >= MIN_MARGIN && columns.spacing() >= minSpacing
                 ? Optional.of(aligned)
                 : Optional.empty();

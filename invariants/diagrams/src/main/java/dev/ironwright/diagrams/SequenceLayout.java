@@ -1,6 +1,5 @@
 package dev.ironwright.diagrams;
 
-import java.util.function.Supplier;
 import com.google.common.collect.Streams;
 
 import dev.ironwright.diagrams.SequenceDiagram.Arrow;
@@ -11,6 +10,7 @@ import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The geometry of a sequence diagram, shared by the window and all image exports.
@@ -50,7 +50,8 @@ public final class SequenceLayout {
     /// The title of a step, in a box on its lifeline unless it belongs to no host.
     ///
     /// @param details the complete messages that the step sends and receives, and their outcomes
-    public record StepTitle(DiagramRow row, Label label, Supplier<String> details) { public Rectangle2D bounds() {
+    public record StepTitle(DiagramRow row, Label label, Supplier<String> details) {
+        public Rectangle2D bounds() {
             return label.bounds();
         }
     }

@@ -33,7 +33,7 @@ final class PresentationPane extends Region {
         hostsHolder.getTransforms().add(hostsScale);
         getChildren().setAll(hostsHolder, captionsBox, diagramHolder);
         setMinSize(0, 0);
-visibleProperty().subscribe(this::requestLayout);
+        visibleProperty().subscribe(this::requestLayout);
         setPrefSize(0, 0);
         hostsView.getContent().layoutBoundsProperty().subscribe(this::requestLayout);
     }
@@ -53,7 +53,9 @@ visibleProperty().subscribe(this::requestLayout);
 
     @Override
     protected void layoutChildren() {
- if (!isVisible()) { return; }
+        if (!isVisible()) {
+            return;
+        }
         double width = getWidth();
         double captionsHeight = captionsBox.prefHeight(width);
         double maxHostsHeight = Math.max(0, getHeight() - captionsHeight);

@@ -454,6 +454,7 @@ final class OpenWindow implements AutoCloseable {
 
     /// Saves a screenshot of the window.
     void screenshot(String name) {
+        until("the arrival of moving packets", () -> !shows(".packet-in-motion"));
         Fx.awaitPulses(4);
         var image = Fx.call(() -> stage.getScene().snapshot(null));
         Pictures.write(image, name);

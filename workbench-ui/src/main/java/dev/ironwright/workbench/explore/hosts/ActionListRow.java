@@ -1,10 +1,10 @@
 package dev.ironwright.workbench.explore.hosts;
 
-import java.util.function.Supplier;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.workbench.explore.steps.EnabledStep;
 
 import java.util.Locale;
+import java.util.function.Supplier;
 
 /// A row in the Explore page's action list: a heading, an enabled step or a disabled action.
 public sealed interface ActionListRow {
@@ -26,7 +26,8 @@ public sealed interface ActionListRow {
             EnabledStep enabledStep,
             String title,
             String messageDetail,
-            Supplier<String> effect, boolean isAmbiguous,
+            Supplier<String> effect,
+            boolean isAmbiguous,
             StepMarker marker)
             implements ActionListRow {
         /// Returns a one-line summary of the state change.
@@ -55,7 +56,8 @@ public sealed interface ActionListRow {
 
     /// Returns true if the row's text contains this lower-case word.
     default boolean containsTerm(String searchTerm) {
-        return searchTerm.isEmpty() || searchableText().toLowerCase(Locale.ROOT).contains(searchTerm);
+        return searchTerm.isEmpty()
+                || searchableText().toLowerCase(Locale.ROOT).contains(searchTerm);
     }
 
     private String searchableText() {
@@ -63,7 +65,11 @@ public sealed interface ActionListRow {
             case GroupHeader(var name, var _, var _) -> name;
             case StepEntry step ->
                     String.join(
-                            " ", step.hostName, step.title, step.messageDetail, step.effectSummary());
+                            " ",
+                            step.hostName,
+                            step.title,
+                            step.messageDetail,
+                            step.effectSummary());
             case DisabledAction(
                             var hostName,
                             var title,

@@ -1,6 +1,7 @@
 package dev.ironwright.workbench.explore.hosts;
 
 import com.google.common.base.Suppliers;
+
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;

@@ -53,7 +53,7 @@ final class HostCard extends VBox {
     private static final String MORE_STYLE = "host-more";
 
     /// The range of [#legibleWidth], in multiples of the font size of the host's name.
-    private static final double MIN_LEGIBLE_WIDTH_EM = 8.6;
+    private static final double MIN_LEGIBLE_WIDTH_EM = 8;
 
     private static final double MAX_LEGIBLE_WIDTH_EM = 17;
 

@@ -31,8 +31,8 @@ final class PacketStack extends VBox {
     private static final int MAX_PACKETS_SHOWN = 2;
     private static final int MAX_PACKETS_IN_TOOLTIP = 8;
 
-    /// A longer label lists the fields of a message, so it wraps instead of being truncated.
-    private static final int MAX_SHORT_LABEL_LENGTH = 22;
+    /// A longer text lists the fields of a message, so it wraps instead of being truncated.
+    private static final int MAX_SHORT_TEXT_LENGTH = 36;
 
     private final HostControls hostControls;
     private final HostMenus menus;
@@ -136,7 +136,8 @@ final class PacketStack extends VBox {
             var status = pending.statusText().isEmpty() ? "" : " · " + pending.statusText();
             deliverButton.setText(
                     label + " · " + pending.packet().source() + (isAlone ? status : ""));
-            deliverButton.setWrapText(isAlone || label.length() > MAX_SHORT_LABEL_LENGTH);
+            deliverButton.setWrapText(
+                    isAlone || deliverButton.getText().length() > MAX_SHORT_TEXT_LENGTH);
             var styleClasses = deliverButton.getStyleClass();
             var styleClass = isWaiting ? "packet-waiting" : "packet-deliver";
             if (!styleClasses.contains(styleClass)) {
