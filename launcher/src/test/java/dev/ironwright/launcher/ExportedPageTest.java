@@ -96,6 +96,63 @@ class ExportedPageTest {
     }
 
     @Test
+    void pageOfAScenarioHasItsStripAndBranchesAndReplays() throws Exception {
+        var browser = Browser.find();
+        var scenario =
+                Files.writeString(
+                        folder.resolve("stop.scenario"),
+                        """
+                        Stop </pre> &lt;
+
+                        model: viewstamped-replication
+
+                        replica0: ReceiveRequest <- client0 Request
+                        #@ stopped replica0
+                        replica1: SuspectPrimary
+                        lift bounds
+                        replica1: SuspectPrimary
+                        #@ branch 2
+                        #> replica2: SuspectPrimary
+                        #> note: Another </script> suspect
+                        """);
+        var page = export("scenario", scenario, "stop.html");
+        assertContains(page, "Beyond the checked bounds: </b>from state 4 on");
+        assertFalse(page.contains("may be unreachable"));
+
+        var seen =
+                browser.evaluate(
+                        folder.resolve("stop.html"),
+                        """
+                        const slider = byId("strip").firstElementChild;
+                        const clientX = slider.getBoundingClientRect().right - 20;
+                        slider.dispatchEvent(new PointerEvent("pointerdown", {clientX}));
+                        const position = byId("position").textContent;
+                        byId("branch").selectedIndex = 1;
+                        byId("branch").dispatchEvent(new Event("change"));
+                        const notes = byId("notes").innerText;
+                        byId("previous").click();
+                        return {
+                          position, notes, hash: location.hash, strip: byId("strip").textContent,
+                          steps: byId("steps").innerText, text: byId("scenario-text").textContent,
+                          verdicts: byId("verdicts").innerText,
+                        };
+                        """);
+        assertEquals("State 4 of 4", seen.get("position").getAsString());
+        assertEquals("#2,1", seen.get("hash").getAsString());
+        assertContains(seen.get("notes").getAsString(), "Another </script> suspect");
+        assertContains(seen.get("strip").getAsString(), "PRIMARY view 0", "stopped", "view 1");
+        assertContains(seen.get("steps").getAsString(), "replica2 SuspectPrimary");
+        assertFalse(seen.get("verdicts").getAsString().contains("Beyond"));
+        assertEquals(Files.readString(scenario), seen.get("text").getAsString());
+
+        var copy = folder.resolve("copy.scenario");
+        assertSucceeds("scenario", folder.resolve("stop.html"), "--scenario", copy);
+        assertTrue(Files.readString(copy).startsWith(Files.readString(scenario)));
+        var other = Files.writeString(folder.resolve("other.html"), "<p>Hello</p>");
+        assertContains(run("scenario", other).unwrappedErr(), "the page contains no scenario");
+    }
+
+    @Test
     void exportsOmitLocalPaths() throws IOException {
         var model = DoorModel.writeTo(folder.resolve("R&D's secret"));
         Files.writeString(

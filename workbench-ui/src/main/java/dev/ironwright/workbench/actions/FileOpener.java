@@ -1,6 +1,7 @@
 package dev.ironwright.workbench.actions;
 
 import dev.ironwright.diagrams.FileFormats;
+import dev.ironwright.diagrams.page.EmbeddedScenario;
 import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.workbench.files.TraceFileNames;
 import dev.ironwright.workbench.notices.NoticesViewModel;
@@ -14,13 +15,17 @@ public record FileOpener(
         TraceFiles traceFiles,
         ManualExploration manualExploration,
         NoticesViewModel notices) {
-    /// Opens a built-in protocol, a variant, a file, a folder, a jar, a stored trace or a scenario,
-    /// after prompting about unsaved edits.
+    /// Opens a built-in protocol, a variant, a file, a folder, a jar, a stored trace, a scenario or
+    /// an exported page, after prompting about unsaved edits.
     public void open(String modelNameOrPath) {
         var path = FileNames.toPath(modelNameOrPath);
-        if (path.filter(Files::isRegularFile)
-                .flatMap(FileFormats.TRACE_FORMATS::findForFile)
-                .isPresent()) {
+        boolean isPage =
+                path.filter(Files::isRegularFile).isPresent()
+                        && EmbeddedScenario.isPage(modelNameOrPath);
+        if (!isPage
+                && path.filter(Files::isRegularFile)
+                        .flatMap(FileFormats.TRACE_FORMATS::findForFile)
+                        .isPresent()) {
             notices.showInformation(
                     "%s is an export for other programs. To reopen a trace here, save it as %s."
                             .formatted(
@@ -31,7 +36,8 @@ public record FileOpener(
         switcher.confirmDiscardingEdits(() -> {
             if (path.isPresent() && TraceFileNames.isItfFile(modelNameOrPath)) {
                 traceFiles.open(path.get());
-            } else if (path.isPresent() && FileNames.hasExtension(modelNameOrPath, ".scenario")) {
+            } else if (path.isPresent()
+                    && (isPage || FileNames.hasExtension(modelNameOrPath, ".scenario"))) {
                 manualExploration.openScenario(path.get());
             } else {
                 switcher.openWithoutPrompt(modelNameOrPath);

@@ -1,5 +1,7 @@
 package dev.ironwright.workbench.actions;
 
+import dev.ironwright.diagrams.ExportableTrace;
+import dev.ironwright.diagrams.PageScenario;
 import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.operations.summary.SummaryBuilder;
 import dev.ironwright.protocols.loader.Loaded;
@@ -7,16 +9,20 @@ import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.reports.Sentence;
 import dev.ironwright.reports.Severity;
 import dev.ironwright.reports.document.ModelSummary;
+import dev.ironwright.reports.document.TitledTrace;
 import dev.ironwright.workbench.claims.SearchEvidence;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.run.Banner;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.state.WindowState;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Selects the window's results that belong on an exported page. Call it on the JavaFX thread,
@@ -76,14 +82,42 @@ record PageContents(WindowState workbench) {
                 .ifPresentOrElse(summarize, () -> workbench.instantiateModel(model, summarize));
     }
 
-    /// Returns the task that summarizes a trace with its own version of the model.
-    Supplier<ModelSummary> summarize(DisplayedTrace trace) {
+    /// Returns a function that adds the parts which only a page has: the results for the trace's own
+    /// version of the model, and the scenario of the exploration, if the trace is its active branch.
+    UnaryOperator<ExportableTrace> pageParts(
+            DisplayedTrace trace, boolean isActiveBranch, Path file) {
         var summary = resultsOf(trace.configuredModel());
+        var tree = workbench.explore().explorationTree().filter(_ -> isActiveBranch);
+        var inBoundsStepCount =
+                tree.stream()
+                        .flatMap(it -> it.activePath().stream())
+                        .filter(ExplorationNode::isOutOfBounds)
+                        .mapToInt(it -> it.depth() - 1)
+                        .findFirst();
+        var scenario =
+                tree.filter(it ->
+                                it.latestCheckedTrace().stream()
+                                        .allMatch(PageContents::isReplayable))
+                        .flatMap(_ -> workbench.explore().scenario().scenarioTask(file));
         var claimName = trace.title().substring(trace.title().lastIndexOf(' ') + 1);
-        return () -> {
-            summary.addTrace(trace.trace(), trace.outcome().verdictName() + " " + claimName);
-            return summary.build();
+        var verdict = trace.outcome().verdictName() + " " + claimName;
+        return exported -> {
+            var page =
+                    exported.withSummary(() -> {
+                        summary.addTrace(trace.trace(), verdict, inBoundsStepCount);
+                        return summary.build();
+                    });
+            return scenario.map(it ->
+                            page.withScenario(() ->
+                                    new PageScenario(it.get(), file, summary::summarizeBranch)))
+                    .orElse(page);
         };
+    }
+
+    /// A scenario starts in an initial state, and its steps and claims must not fail to run.
+    private static boolean isReplayable(DisplayedTrace trace) {
+        return trace.start() == TitledTrace.Start.REACHABLE
+                && trace.outcome() != DisplayedTrace.TraceOutcome.MODEL_ERROR;
     }
 
     private Stream<SearchEvidence> searches() {

@@ -37,6 +37,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /// Exports the displayed trace, and opens saved traces by replaying them against their model.
@@ -190,19 +191,26 @@ public final class TraceFiles {
                                         .withVisibleSequence(sequenceDiagram)
                                 : it;
         var notes = explorationNotes();
-        var summary = pageContents.summarize(displayedTrace);
+        var pageParts = pageContents.pageParts(displayedTrace, isShown, file);
+        boolean isOwnPath = showsOwnPath();
         var manualExecution =
-                showsOwnPath()
+                isOwnPath
                         ? workbench.explore().activeExecution()
                         : displayedTrace.injectedFaults().map(InjectedFaults::execution);
+        Supplier<ExportableTrace> exported =
+                () ->
+                        pageParts
+                                .apply(
+                                        asShown.apply(
+                                                toExportable(
+                                                        displayedTrace,
+                                                        manualExecution,
+                                                        isOwnPath)))
+                                .withNotes(notes);
         write(
                 "trace",
                 () ->
-                        format.map(it ->
-                                        it.export(
-                                                asShown.apply(toExecution(displayedTrace))
-                                                        .withNotes(notes)
-                                                        .withSummary(summary)))
+                        format.map(it -> it.export(exported.get()))
                                 .orElseGet(() ->
                                         ExportResult.of(
                                                 toItfJson(
@@ -250,17 +258,24 @@ public final class TraceFiles {
         return notes;
     }
 
-    private static ExportableTrace toExecution(DisplayedTrace displayedTrace) {
+    /// @param isOwnPath whether the user chose the steps, so that no check reproduces them
+    private static ExportableTrace toExportable(
+            DisplayedTrace displayedTrace,
+            Optional<ManualExecution> manualExecution,
+            boolean isOwnPath) {
+        var overview = displayedTrace.overviewSubject();
         var subject = displayedTrace.configuredModel();
         var detail = displayedTrace.violationDetail();
         boolean hasValues = displayedTrace.outcome() == TraceOutcome.VIOLATED && !detail.isEmpty();
         return ExportableTrace.of(
                 subject.name() + " – " + displayedTrace.title(),
-                List.of(hasValues ? "In the last state: " + detail : detail, subject.commandLine())
+                List.of(
+                                hasValues ? "In the last state: " + detail : detail,
+                                isOwnPath ? "" : subject.commandLine())
                         .stream()
                         .filter(line -> !line.isEmpty())
                         .toList(),
-                displayedTrace.overviewSubject());
+                manualExecution.map(overview::withFaultsOf).orElse(overview));
     }
 
     private static String toItfJson(

@@ -12,6 +12,7 @@ import dev.ironwright.workbench.trace.StallBar;
 import dev.ironwright.workbench.trace.detail.TraceCodePane;
 import dev.ironwright.workbench.trace.detail.ValueOriginBar;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
+import dev.ironwright.workbench.trace.sequence.StripView;
 
 import javafx.application.Platform;
 import javafx.beans.value.ObservableValue;
@@ -94,7 +95,7 @@ public final class ExploreView extends StackPane {
         fitDividerToHosts();
         sidebar = new ExploreSidebar(viewModel, context.views());
         presentationPane = new PresentationPane(hostsView);
-        arrangePanesByMode();
+        arrangePanesByMode(palette);
         arrangeColumns();
 
         var toolbar =
@@ -185,7 +186,7 @@ public final class ExploreView extends StackPane {
 
     /// Lays out the panes that appear both in presentation mode and in normal mode, and
     /// rearranges them whenever the mode changes.
-    private void arrangePanesByMode() {
+    private void arrangePanesByMode(ObservableValue<Palette> palette) {
         var networkBar = new NetworkBar(viewModel);
         var hostsHolder = new StackPane();
         var diagramHolder = new StackPane();
@@ -195,12 +196,14 @@ public final class ExploreView extends StackPane {
         var stage = new StackPane(centreSplit, presentationPane);
         VBox.setVgrow(stage, Priority.ALWAYS);
         centre.setMinWidth(0);
-        centre.getChildren().add(stage);
+        var strip = new StripView(viewModel.diagrams().strip(), palette, viewModel::moveAlongPath);
+        centre.getChildren().addAll(strip, stage);
         var presentationKeys = new PresentationKeys(presentation, captionPane::showVariants);
         viewModel
                 .presentationModeProperty()
                 .subscribe(isPresenting -> {
                     pseudoClassStateChanged(PRESENTING, isPresenting);
+                    strip.setEnlarged(isPresenting);
                     Panes.setShown(centreSplit, !isPresenting);
                     Panes.setShown(presentationPane, isPresenting);
                     if (isPresenting) {

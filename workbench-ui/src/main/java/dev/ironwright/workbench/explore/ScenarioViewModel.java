@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.explore;
 
+import dev.ironwright.diagrams.page.EmbeddedScenario;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Trace;
@@ -9,7 +10,6 @@ import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.internal.ModelArgument;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.Variant;
-import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 import dev.ironwright.reports.intervention.UserInterventions;
 import dev.ironwright.reports.itf.StoredPaths;
 import dev.ironwright.reports.options.CommandLineBuilder;
@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Opens scenario files for exploration, and saves the explored path and its notes as a
@@ -254,14 +255,13 @@ public final class ScenarioViewModel {
                 .toString();
     }
 
-    /// Opens a scenario file.
+    /// Opens a scenario file, or the scenario of an exported page.
     public void openScenario(Path file) {
         var gradedTest = isGraded;
         openScenario(
                 Optional.of(file),
                 () -> {
-                    var scenario =
-                            Scenario.parse(file.toString(), InputFileKind.SCENARIO.read(file));
+                    var scenario = Scenario.parse(file.toString(), EmbeddedScenario.read(file));
                     var resolvedModelName =
                             new StoredPaths(file).findScenarioModel(scenario.modelName());
                     return openScenario(
@@ -496,6 +496,23 @@ public final class ScenarioViewModel {
     }
 
     private Threads.Task<String> serializationTask(ExplorationSession session, Path file) {
+        var task = scenarioTask(session, file);
+        return () -> {
+            var scenario = task.get();
+            return scenario.withModelName(
+                            new StoredPaths(file).nameInScenario(scenario.modelName()))
+                    .toText();
+        };
+    }
+
+    /// Returns a task that converts the tree, as it is now, to a scenario. The task runs model code.
+    ///
+    /// @param file gives the scenario a title, if it has none
+    public Optional<Supplier<Scenario>> scenarioTask(Path file) {
+        return exploreViewModel.sessionProperty().get().map(it -> scenarioTask(it, file));
+    }
+
+    private Supplier<Scenario> scenarioTask(ExplorationSession session, Path file) {
         var treeWriter =
                 new ScenarioTreeWriter(
                         session, exploreViewModel.presentation().mainPath(session.tree()));
@@ -504,18 +521,13 @@ public final class ScenarioViewModel {
         var descriptionText = description.get();
         var modelNameOrPath = session.configuredModel().modelNameOrPath();
         return () ->
-                treeWriter
-                        .buildScenario(
-                                scenarioTitle,
-                                descriptionText,
-                                new StoredPaths(file).nameInScenario(modelNameOrPath),
-                                hiddenLines)
-                        .toText();
+                treeWriter.buildScenario(
+                        scenarioTitle, descriptionText, modelNameOrPath, hiddenLines);
     }
 
     private static String titleFromFileName(Path file) {
         return String.valueOf(file.getFileName())
-                .replaceFirst("(?i)\\.scenario$", "")
+                .replaceFirst("(?i)\\.(scenario|html?)$", "")
                 .replace('-', ' ');
     }
 }

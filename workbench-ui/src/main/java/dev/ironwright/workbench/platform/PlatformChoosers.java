@@ -72,9 +72,10 @@ public final class PlatformChoosers implements FileChoosers {
         chooser.getExtensionFilters()
                 .add(
                         new FileChooser.ExtensionFilter(
-                                "Models, traces and scenarios",
+                                "Models, traces, scenarios and exported pages",
                                 patterns(
                                         ".scenario",
+                                        ".html",
                                         ".java",
                                         ".jar",
                                         TraceFileNames.ITF_EXTENSION)));

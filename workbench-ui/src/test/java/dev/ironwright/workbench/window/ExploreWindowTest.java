@@ -386,6 +386,13 @@ class ExploreWindowTest {
                                     ? tree.currentNode().depth() + 1
                                     : tree.activePath().size();
                     return explore.traceViewModel().stepRowsProperty().get().size() == visibleCount
+                            && explore.diagrams()
+                                            .strip()
+                                            .contentProperty()
+                                            .get()
+                                            .strip()
+                                            .stateCount()
+                                    == visibleCount
                             && !explore.playback().schedulerRunningProperty().get()
                             && explore.actionList().loadStatusProperty().get() == LoadStatus.ALL
                             && explore.traceViewModel().selectedStateIndexProperty().get()

@@ -60,9 +60,7 @@ class ExportedPageWindowTest {
                                     Optional::isPresent)
                             .orElseThrow();
             assertTrue(export(window, "bug.html").contains(">violated<"));
-            Fx.run(() -> window.model().open(folder.resolve("bug.html").toString()));
-            assertEquals(
-                    folder.toString(), window.model().source().modelNameOrPathProperty().get());
+
             assertTrue(export(window, "bug.itf.json").contains("\"modelPath\":\".\""));
 
             Files.writeString(source, MODEL.replace("!= 2", ">= 0"));
@@ -92,6 +90,47 @@ class ExportedPageWindowTest {
                                     it.isPresent()
                                             && it.get().title().endsWith("stopped before state 3"));
             assertTrue(prefix.orElseThrow().violationDetail().contains("is full"));
+        }
+    }
+
+    @Test
+    void exploredPageHasFaultsAndBranchesAndReopens() throws IOException {
+        var scenario =
+                Files.writeString(
+                        folder.resolve("stop.scenario"),
+                        """
+                        Stop
+
+                        model: Door.java
+                        set: guests=1
+
+                        room0: Enter
+                        #@ stopped room0
+                        #@ here
+                        #@ branch 1
+                        #> room0: Enter
+                        #> #@ isolated room0
+                        """);
+        Files.writeString(folder.resolve("Door.java"), MODEL);
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
+            window.open(scenario.toString());
+            window.until("the strip", () -> window.shows(".explore .strip"));
+            var page = export(window, "stop.html");
+            assertTrue(
+                    page.contains(">stopped</i>") && page.contains("room0 is isolated (2 states)"));
+            assertFalse(page.contains("ironwright check") || page.contains("may be unreachable"));
+
+            var explore = window.model().explore();
+            var savedTree = Fx.call(explore::explorationTree);
+            Fx.run(() -> window.model().open(folder.resolve("stop.html").toString()));
+            window.until(
+                    "the reopened page",
+                    () ->
+                            explore.explorationTree().isPresent()
+                                    && !explore.explorationTree().equals(savedTree));
+            var tree = Fx.call(explore::explorationTree).orElseThrow();
+            assertEquals(3, Fx.call(tree::allNodes).size());
+            assertEquals(1, Fx.call(tree::currentNode).interventions().stoppedHosts().size());
         }
     }
 

@@ -15,6 +15,7 @@ import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /// Commits a request, stops the leader and sees a new leader answer a second request, with at most
@@ -71,11 +72,25 @@ class ViewChangeWindowTest {
     }
 
     static void assertShows(OpenWindow window, String host, String... texts) {
-        var labels =
-                Fx.call(() ->
-                        window.all("#host-%s .label".formatted(host)).stream()
-                                .map(it -> ((Labeled) it).getText())
-                                .toList());
-        assertTrue(labels.containsAll(List.of(texts)), () -> host + " shows " + labels);
+        Fx.until(
+                host + " to show " + List.of(texts),
+                () -> labelsOf(window, host).containsAll(List.of(texts)),
+                () -> host + " shows " + labelsOf(window, host));
+    }
+
+    /// Returns the texts of a host's card, and of its row in the table of logs.
+    private static List<String> labelsOf(OpenWindow window, String host) {
+        var labels = new ArrayList<String>();
+        window.all("#host-%s .label".formatted(host))
+                .forEach(it -> labels.add(((Labeled) it).getText()));
+        var table = window.model().explore().diagrams().strip().contentProperty().get().logs();
+        table.logs()
+                .forEach((owner, entries) -> {
+                    if (owner.toString().equals(host) && window.shows(".explore .strip")) {
+                        labels.add(table.describe(owner));
+                        entries.forEach(it -> labels.add(it.shape().label()));
+                    }
+                });
+        return labels;
     }
 }

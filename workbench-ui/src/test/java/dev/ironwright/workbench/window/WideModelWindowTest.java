@@ -102,7 +102,9 @@ class WideModelWindowTest {
             for (int i = 0; i < 7; i++) {
                 var name = "storageReplicaNode" + i;
                 var texts = drawnTexts(window, "#host-" + name);
-                assertTrue(texts.containsAll(List.of(name, "log: [1]", "4711")), texts::toString);
+                assertTrue(texts.containsAll(List.of(name, "view: 0", "4711")), texts::toString);
+                assertTrue(texts.stream().noneMatch(it -> it.startsWith("log")), texts::toString);
+                ViewChangeWindowTest.assertShows(window, name, "log 1: 1");
             }
             Fx.run(() -> {
                 var cards = window.all(".host-card");

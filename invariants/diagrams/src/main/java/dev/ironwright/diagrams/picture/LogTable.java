@@ -34,6 +34,7 @@ public record LogTable(Map<HostId, List<Entry>> logs) {
     /// With more hosts, the rows of the strip are too thin for text, and logs stay in the cards.
     public static final int MAX_HOSTS = 10;
 
+    private static final int MAX_DESCRIBED_ENTRIES = 30;
     private static final String LOG = "log";
     private static final Set<String> EMPTY_LOG_LABELS = Set.of("log empty", "empty log");
     private static final Pattern INDEXED_LABEL = Pattern.compile("(?s)(\\d{1,18}): (.+)");
@@ -170,10 +171,14 @@ public record LogTable(Map<HostId, List<Entry>> logs) {
         if (entries == null) {
             return "";
         }
+        int omittedCount = Math.max(0, entries.size() - MAX_DESCRIBED_ENTRIES);
         return entries.isEmpty()
                 ? "log empty"
                 : entries.stream()
+                        .skip(omittedCount)
                         .map(it -> it.index + ": " + it.text)
-                        .collect(Collectors.joining(", ", "log ", ""));
+                        .collect(
+                                Collectors.joining(
+                                        ", ", omittedCount > 0 ? "log …, " : "log ", ""));
     }
 }

@@ -120,6 +120,17 @@ public record TraceOverview(List<Row> rows, String groupField, List<String> grou
                     execution.interventionsByState());
         }
 
+        /// Returns this subject with the faults that the user has injected into its trace.
+        public Subject withFaultsOf(ManualExecution execution) {
+            return new Subject(
+                    instance,
+                    trace,
+                    claimName,
+                    loopStartIndex,
+                    stall,
+                    execution.interventionsByState());
+        }
+
         /// Returns the state at which the loop of a lasso, or the run of a suspected stall, starts.
         public OptionalInt repetitionStart() {
             return loopStartIndex.isEmpty() && stall.isPresent()

@@ -87,7 +87,7 @@ public final class ScenarioCommand implements Command {
                         0,
                         "0..1",
                         OptionSpecs.SCENARIO_LABEL,
-                        "a built-in scenario, a .scenario file, or a model to"
+                        "a built-in scenario, a .scenario file, an exported page, or a model to"
                                 + " start from its initial state"));
     }
 
@@ -115,6 +115,7 @@ public final class ScenarioCommand implements Command {
                     .get()
                     .write(
                             runResult.replayResult(),
+                            runResult.scenarioToSave(options).orElseThrow(),
                             execution.get(),
                             runResult.loadedModel(),
                             console.redirectedToErr());

@@ -7,6 +7,7 @@ import dev.ironwright.diagrams.ExportResult;
 import dev.ironwright.diagrams.ExportableTrace;
 import dev.ironwright.diagrams.FileFormats;
 import dev.ironwright.diagrams.HistoryDiagram;
+import dev.ironwright.diagrams.PageScenario;
 import dev.ironwright.diagrams.PictureColours;
 import dev.ironwright.diagrams.PictureDiagram;
 import dev.ironwright.diagrams.PictureDrawing;
@@ -14,6 +15,7 @@ import dev.ironwright.diagrams.SequenceDiagramBuilder;
 import dev.ironwright.diagrams.picture.StatePictures;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.scenario.ReplayResult;
+import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.OptionSpecs;
@@ -149,13 +151,16 @@ record TraceExport(
     }
 
     /// Exports a replayed scenario, with its faults and refused packets.
+    ///
+    /// @param scenario the scenario with any continuation, and with the bounds that were used
     void write(
             ReplayResult replayResult,
+            Scenario scenario,
             ManualExecution execution,
             LoadedModel model,
             Console console)
             throws IOException {
-        var scenario = replayResult.scenario();
+        var summary = new SummaryBuilder(model.compiledModel(), model.instance());
         write(
                 () ->
                         ExportableTrace.of(
@@ -164,8 +169,12 @@ record TraceExport(
                                         TraceOverview.Subject.of(execution))
                                 .withFullSequence(SequenceDiagramBuilder.of(execution))
                                 .withNotes(TraceNote.notesOf(replayResult))
-                                .withSummary(
-                                        () -> summarize(model, execution.trace(), replayResult)),
+                                .withSummary(() ->
+                                        summarize(
+                                                summary, execution.trace(), scenario, replayResult))
+                                .withScenario(() ->
+                                        new PageScenario(
+                                                scenario, file.path(), summary::summarizeBranch)),
                 execution.trace(),
                 execution.instance(),
                 console);
@@ -214,8 +223,7 @@ record TraceExport(
                                 CommandFailure.usageError(
                                         "no client history is recorded by the model "
                                                 + instance.model().name(),
-                                        "Record a History in a Ghost; see"
-                                                + " docs/language.md."));
+                                        "Record a History in a Ghost; see" + " docs/language.md."));
         return FileFormats.HISTORY_FORMATS
                 .findForFile(file.path())
                 .orElseThrow()
@@ -231,8 +239,7 @@ record TraceExport(
         if (!StatePictures.hasPictures(instance)) {
             throw CommandFailure.usageError(
                     "no state picture is defined by the model " + instance.model().name(),
-                    "Add `record …(At<…> host) implements Picture`; see"
-                            + " docs/language.md.");
+                    "Add `record …(At<…> host) implements Picture`; see" + " docs/language.md.");
         }
         // As in the window, the picture depends on the other states of the trace.
         var diagram =
@@ -244,9 +251,9 @@ record TraceExport(
                 .export(new PictureDrawing(diagram, PictureColours.LIGHT));
     }
 
-    private static ModelSummary summarize(LoadedModel model, Trace trace, ReplayResult replay) {
-        var summary = new SummaryBuilder(model.compiledModel(), model.instance());
-        summary.addTrace(trace, "");
+    private static ModelSummary summarize(
+            SummaryBuilder summary, Trace trace, Scenario scenario, ReplayResult replay) {
+        summary.addTrace(trace, "", scenario.stepCountWithinBounds());
         if (!replay.passed()) {
             summary.addRemark(
                     Sentence.bad(
@@ -264,8 +271,13 @@ record TraceExport(
                                 .filter(it -> !it.equals("replayed"))
                                 .map(" – trace saved as “%s”"::formatted)
                                 .orElse("");
-        var execution = ExportableTrace.of(title, List.of(), itfFile.subjectOf(instance, trace));
         var manualExecution = itfFile.manualExecution(instance, trace);
+        var subject = itfFile.subjectOf(instance, trace);
+        var execution =
+                ExportableTrace.of(
+                        title,
+                        List.of(),
+                        manualExecution.map(subject::withFaultsOf).orElse(subject));
         if (manualExecution.isPresent()) {
             execution =
                     execution.withFullSequence(

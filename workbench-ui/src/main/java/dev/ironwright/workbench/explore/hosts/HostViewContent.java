@@ -2,11 +2,14 @@ package dev.ironwright.workbench.explore.hosts;
 
 import com.google.common.base.Ascii;
 
+import dev.ironwright.diagrams.picture.LogTable;
 import dev.ironwright.diagrams.picture.StatePictures;
 import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Shape;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Records;
@@ -88,8 +91,7 @@ public record HostViewContent(
                             host.id().toString(),
                             Optional.of(host.id()),
                             roles.indexOf(host.id().role()),
-                            pictures.hostShapes()
-                                    .getOrDefault(host.id(), defaultPicture(host.state())),
+                            cardPicture(state, host, pictures.hostShapes()),
                             state,
                             availableSteps.possibleActions(Optional.of(host.id())),
                             instance.setup().faults().clocks().isPresent()));
@@ -117,7 +119,15 @@ public record HostViewContent(
         return StatePictures.textOf(Objects.requireNonNull(packetLabels.get(packet)));
     }
 
-    /// Returns the picture on each host's card, by name. Call it in the background.
+    /// Omits the host's log, which is in the table beside the strip.
+    private static Shape cardPicture(GlobalState state, At<?> host, Map<HostId, Shape> pictures) {
+        var picture = pictures.get(host.id());
+        return picture == null
+                ? defaultPicture(host.state(), field -> !LogTable.showsField(state, host, field))
+                : LogTable.withoutLog(state, host, picture);
+    }
+
+    /// Returns the picture of each host, by name. Call it in the background.
     public static Map<String, Shape> hostPictures(Instance instance, GlobalState state) {
         var shapes = StatePictures.drawWithPackets(instance, state, List.of()).hostShapes();
         return state.hosts().stream()
@@ -140,10 +150,15 @@ public record HostViewContent(
     /// Draws a state as one line of text per field, for models that define no picture of their
     /// own.
     private static Shape defaultPicture(Object state) {
+        return defaultPicture(state, _ -> true);
+    }
+
+    private static Shape defaultPicture(Object state, Predicate<String> showsField) {
         if (!(state instanceof Record stateRecord)) {
             return textShape(ValueText.of(state));
         }
-        var recordComponents = Records.components(stateRecord.getClass());
+        var allComponents = Records.components(stateRecord.getClass());
+        var recordComponents = Values.filter(allComponents, it -> showsField.test(it.getName()));
         var fieldLines = new ArrayList<Shape>();
         recordComponents.stream()
                 .limit(
@@ -162,7 +177,7 @@ public record HostViewContent(
                             "and %s more fields"
                                     .formatted(recordComponents.size() - fieldLines.size())));
         }
-        return fieldLines.isEmpty()
+        return allComponents.isEmpty()
                 ? textShape(ValueText.formatAsCall(state))
                 : Shape.of(Shape.Form.COLUMN, "", fieldLines);
     }

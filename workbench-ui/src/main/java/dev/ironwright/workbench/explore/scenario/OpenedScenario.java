@@ -9,6 +9,7 @@ import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
 import dev.ironwright.protocols.Shape;
+import dev.ironwright.reports.intervention.ScenarioBranch;
 import dev.ironwright.workbench.explore.steps.ExploredModel;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.run.ConfiguredModel;
@@ -60,7 +61,7 @@ public record OpenedScenario(
         // The first branch is the one that leaves the main path last.
         var sharedStateCount =
                 scenario.lines().stream()
-                        .flatMap(line -> ScenarioTreeReader.sharedStateCount(line).stream())
+                        .flatMap(line -> ScenarioBranch.sharedStateCountOf(line).stream())
                         .findFirst();
         boolean showsDetours =
                 !isGraded
@@ -115,7 +116,7 @@ public record OpenedScenario(
         var hiddenLines = new ArrayList<ScenarioLine>();
         int stepCount = 0;
         for (var line : scenario().lines()) {
-            if (showsBranches && ScenarioTreeReader.sharedStateCount(line).isPresent()) {
+            if (showsBranches && ScenarioBranch.sharedStateCountOf(line).isPresent()) {
                 break;
             }
             stepCount += line instanceof ScenarioLine.StepLine ? 1 : 0;

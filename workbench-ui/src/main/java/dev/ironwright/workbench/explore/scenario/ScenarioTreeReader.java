@@ -1,8 +1,7 @@
 package dev.ironwright.workbench.explore.scenario;
 
-import dev.ironwright.invariants.scenario.Scenario;
-import dev.ironwright.invariants.scenario.ScenarioLine;
 import dev.ironwright.reports.intervention.InterventionDirectives;
+import dev.ironwright.reports.intervention.ScenarioBranch;
 import dev.ironwright.reports.intervention.UserInterventions;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
@@ -61,73 +60,31 @@ public final class ScenarioTreeReader {
                                 .orElse(UserInterventions.NONE));
         var mainPath = addMainPath();
         var previousPath = mainPath;
-        var previousScenario = openedScenario.scenario();
-        for (int i = 0; i < lines.size() && openedScenario.showsBranches(); i++) {
-            var commonStateCount = sharedStateCount(lines.get(i));
-            if (commonStateCount.isPresent()) {
-                previousScenario =
-                        branchScenario(
-                                previousScenario,
-                                commonStateCount.get(),
-                                lines.subList(i + 1, lines.size()));
-                var replayedBranch = openedScenario.withScenario(previousScenario);
-                var nodes =
-                        addPath(
-                                replayedBranch,
-                                previousPath.stream().limit(commonStateCount.get()).toList());
-                previousPath = nodes;
-                replayedBranch
-                        .replayResult()
-                        .earlyStop()
-                        .ifPresent(replayStop ->
-                                (nodes.isEmpty() ? mainPath.getFirst() : nodes.getLast())
-                                        .addDroppedBranch(
-                                                "%s is no longer possible: %s"
-                                                        .formatted(
-                                                                replayStop.line(),
-                                                                replayStop.reason())));
-            }
+        var branches =
+                openedScenario.showsBranches()
+                        ? ScenarioBranch.allOf(openedScenario.scenario())
+                        : List.<ScenarioBranch>of();
+        for (var branch : branches) {
+            var replayedBranch = openedScenario.withScenario(branch.scenario());
+            var nodes =
+                    addPath(
+                            replayedBranch,
+                            previousPath.stream().limit(branch.sharedStateCount()).toList());
+            previousPath = nodes;
+            replayedBranch
+                    .replayResult()
+                    .earlyStop()
+                    .ifPresent(replayStop ->
+                            (nodes.isEmpty() ? mainPath.getFirst() : nodes.getLast())
+                                    .addDroppedBranch(
+                                            "%s is no longer possible: %s"
+                                                    .formatted(
+                                                            replayStop.line(),
+                                                            replayStop.reason())));
         }
         tree.moveTo(mainPath.getLast());
         tree.moveTo(savedCurrentNode.orElse(mainPath.getFirst()));
         return tree;
-    }
-
-    static Optional<Integer> sharedStateCount(ScenarioLine line) {
-        return InterventionDirectives.directiveOf(line)
-                .filter(it -> it.matches("branch \\d{1,9}"))
-                .map(it -> Integer.valueOf(it.substring("branch ".length())));
-    }
-
-    /// Returns the complete scenario for one branch of a saved exploration tree. The file
-    /// stores only `remainingLines`, the lines after the branching point. The steps that lead
-    /// through the first `commonStateCount` states are copied from `previousScenario`.
-    private static Scenario branchScenario(
-            Scenario previousScenario, int commonStateCount, List<ScenarioLine> remainingLines) {
-        var text = new StringBuilder(previousScenario.withLines(List.of()).toText()).append('\n');
-        int copiedStateCount = 1;
-        for (var line : previousScenario.lines()) {
-            if (commonStateCount > 0 && line instanceof ScenarioLine.StartLine
-                    || copiedStateCount < commonStateCount
-                            && (line instanceof ScenarioLine.StepLine
-                                    || line instanceof ScenarioLine.LiftBoundsLine)) {
-                text.append(line).append('\n');
-                copiedStateCount += line instanceof ScenarioLine.StepLine ? 1 : 0;
-            }
-        }
-        remainingLines.stream()
-                .map(ScenarioLine::toString)
-                .takeWhile(it -> it.startsWith(ScenarioTreeWriter.BRANCH_LINE_PREFIX))
-                .forEach(it ->
-                        text.append(
-                                        it.substring(
-                                                Math.min(
-                                                        it.length(),
-                                                        ScenarioTreeWriter.BRANCH_LINE_PREFIX
-                                                                        .length()
-                                                                + 1)))
-                                .append('\n'));
-        return Scenario.parse(previousScenario.fileName() + " (saved branch)", text.toString());
     }
 
     /// Adds the states of a replayed scenario to the exploration tree, and returns their

@@ -6,6 +6,7 @@ import dev.ironwright.invariants.scenario.Assertion;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
 import dev.ironwright.reports.intervention.InterventionDirectives;
+import dev.ironwright.reports.intervention.ScenarioBranch;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationSession;
 
@@ -32,8 +33,6 @@ import java.util.stream.Stream;
 /// | `#@ branch N` | starts a path that shares its first N states with the previous one |
 /// | `#> LINE` | a line of that path |
 public final class ScenarioTreeWriter {
-
-    static final String BRANCH_LINE_PREFIX = "#>";
 
     private final ExplorationSession session;
     private final List<List<ExplorationNode>> leafPaths = new ArrayList<>();
@@ -113,7 +112,7 @@ public final class ScenarioTreeWriter {
                     i == 1
                             && hiddenLines.stream()
                                     .anyMatch(it ->
-                                            ScenarioTreeReader.sharedStateCount(it).isPresent());
+                                            ScenarioBranch.sharedStateCountOf(it).isPresent());
             var previousPathNodes =
                     followsHiddenBranch
                             ? Set.<ExplorationNode>of()
@@ -126,7 +125,7 @@ public final class ScenarioTreeWriter {
                     .forEach(text ->
                             lines.add(
                                     new ScenarioLine.BlankOrComment(
-                                            0, BRANCH_LINE_PREFIX + " " + text)));
+                                            0, ScenarioBranch.LINE_PREFIX + " " + text)));
         }
         return scenarioHeader.withLines(lines);
     }

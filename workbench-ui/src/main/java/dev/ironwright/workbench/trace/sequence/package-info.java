@@ -1,4 +1,4 @@
-/// Draws the sequence diagram of a trace.
+/// Draws the sequence diagram and the strip of a trace.
 ///
 /// The module `diagrams` computes the layout, as it does for exported images.
 /// `SequenceDiagramView` draws only its `Viewport`, through a `CanvasPen`, so the canvas does
