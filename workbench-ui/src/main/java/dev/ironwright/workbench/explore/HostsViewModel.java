@@ -35,7 +35,11 @@ public record HostsViewModel(ExploreViewModel exploreViewModel) implements HostC
     }
 
     @Override
-    public void fireTimeout(HostId host) {
+ public void editNetwork() {
+ exploreViewModel.network().editorOpenProperty().set(true);
+ }
+
+ @Override public void fireTimeout(HostId host) {
         exploreViewModel.playback().fireTimeout(host);
     }
 

@@ -41,8 +41,11 @@ class LaptopWindowTest {
             inspect(window, "laptop-iron-rsl-healthy");
             assertTrue(visibleTitles(window).contains("MaybeExecute"));
             int lastStep = current(window).depth();
-            Fx.run(() -> window.model().explore().traceViewModel().selectState(lastStep));
+            var trace = window.model().explore().traceViewModel();
+            Fx.run(() -> trace.selectState(trace.collapsedRunsProperty().get().getLast().lastStepIndex()));
             assertTrue(visibleTitles(window).contains("TruncateLogBasedOnCheckpoints"));
+            Fx.run(() -> trace.selectState(lastStep));
+            ExploreWindowTest.settle(window);
             assertFalse(Fx.call(() -> window.shows(".packet-chip")));
 
             assertTrue(Fx.call(() -> window.node(".standing").getLayoutBounds().getHeight()) < 40);
@@ -154,7 +157,7 @@ class LaptopWindowTest {
             ViewChangeWindowTest.assertShows(window, "client0", "with replica0, replica1");
             assertFalse(Fx.call(() -> window.shows(".network-bar")));
 
-            click(window, "#show-code", NETWORK, "#cut-one-way");
+            click(window, "#show-code", ".partition-line", "#cut-one-way");
             LaptopScreen.capture(window, "laptop-five-replicas-narrow");
             assertTrue(Fx.call(() -> window.node(".hosts").getLayoutBounds().getWidth()) < 700);
             var tops = Fx.call(() -> Values.map(window.all(".host-card"), Node::getLayoutY));

@@ -272,7 +272,9 @@ class PartitionWindowTest {
             click(window, "#host-server0 .host-timeout", RUN);
             var sequenceView =
                     (SequenceDiagramView) Fx.call(() -> window.node(".explore .sequence"));
-            click(window, "#host-server0 .action-ClientRequest", RUN);
+            for (int request = 0; request < 3; request++) {
+                click(window, "#host-server0 .action-ClientRequest", RUN);
+            }
             window.click(".explore #zoom-to-fit");
             assertTrue(Fx.call(sequenceView::zoomFactor) < 1);
             window.press(KeyCode.SHIFT, KeyCode.F11);

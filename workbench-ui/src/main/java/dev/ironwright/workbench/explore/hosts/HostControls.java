@@ -22,6 +22,9 @@ public interface HostControls {
 
     void fireTimeout(HostId host);
 
+    /// Shows the controls that change or heal the network.
+    void editNetwork();
+
     /// Changes the interventions from the current state on. The change can be undone.
     void updateInterventions(UnaryOperator<UserInterventions> interventionUpdate);
 

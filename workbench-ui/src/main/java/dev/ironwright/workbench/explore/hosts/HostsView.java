@@ -34,6 +34,7 @@ public final class HostsView extends ScrollPane {
         getStyleClass().add("hosts");
         setFitToWidth(true);
         setContent(grid);
+ grid.setOnCutClicked(hostControls::editNetwork);
         // A filter, because buttons would use the arrow keys to leave the host view.
         grid.addEventFilter(KeyEvent.KEY_PRESSED, keyboard::handleKey);
         grid.rowCountProperty().subscribe(_ -> setVvalue(0));
@@ -45,11 +46,6 @@ public final class HostsView extends ScrollPane {
                 .addListener((InvalidationListener) _ -> showHosts());
         showHosts();
         palette.subscribe((_, _) -> showHosts());
-    }
-
-    /// Sets the action of a click on the line of a partition or a cut link.
-    public void setOnCutClicked(Runnable action) {
-        grid.setOnCutClicked(action);
     }
 
     /// The number of rows that the cards need at the current width.
