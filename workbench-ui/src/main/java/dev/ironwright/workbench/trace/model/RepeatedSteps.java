@@ -1,5 +1,8 @@
 package dev.ironwright.workbench.trace.model;
 
+import java.util.stream.Stream;
+import java.util.Map;
+import dev.ironwright.protocols.Environment;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
@@ -98,10 +101,11 @@ public record RepeatedSteps(
 
     /// Lists all clocks, also those that did not advance, because their difference is the skew.
     private static String describeClocks(GlobalState state) {
-        var environment = state.environment().orElseThrow();
+        var clocks = state.environment().map(Environment::clocks).orElse(Map.of());
         return state.hosts().stream()
-                .filter(host -> environment.clocks().containsKey(host.id()))
-                .map(host -> host.id() + " at " + environment.clock(host.id()).tick())
+                .flatMap(host ->
+                        Stream.ofNullable(clocks.get(host.id()))
+                                .map(clock -> host.id() + " at " + clock.tick()))
                 .collect(Collectors.joining(", "));
     }
 

@@ -1,5 +1,13 @@
 package dev.ironwright.workbench.trace.sequence;
 
+import java.util.Map;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.protocols.Clock;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Environment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ironwright.diagrams.SequenceDiagram;
@@ -116,5 +124,25 @@ class CondensedSequenceTest {
                 CondensedSequence.of(fullSequence, Set.of(), beats).sequence().rows().get(2));
         var condensed = CondensedSequence.of(fullSequence, Set.of("b0"), beats);
         assertEquals(List.of(0, 1, 12, 13), condensed.stepIndexByRow().asList());
+    }
+
+    @Test
+    void collapsedTicksShowAllClocks() {
+        var fast = new HostId("node", 0);
+        var slow = new HostId("node", 1);
+        List<At<?>> hosts = List.of(new At<>(fast, 0), new At<>(slow, 0));
+        var budget = new Environment.Budget(Map.of(), 0, 0, 0);
+        var ticks = new ArrayList<Trace.Transition>();
+        for (int time = 0; time <= 3; time++) {
+            var clocks = Map.of(fast, new Clock(time), slow, new Clock(0));
+            var environment = Optional.of(new Environment(budget, Set.of(), Set.of(), clocks));
+            var state = new GlobalState(hosts, List.of(), Optional.empty(), Optional.empty(), environment);
+            ticks.add(new Trace.Transition(new Step.Tick(fast), state));
+        }
+        var trace = new Trace(ticks.getFirst().after(), ticks.subList(1, 4));
+
+        var runs = RepeatedSteps.findTicks(trace, List.of());
+
+        assertEquals("3 × tick: node0 at 3, node1 at 0", runs.getFirst().title());
     }
 }
