@@ -14,6 +14,9 @@ record ArrowLinePainter(Pen pen, Color colour, Color backgroundColour, double st
 
     private static final double CORNER_RADIUS = 5;
 
+    /// The length of a dash and its gap, in every [Pen].
+    private static final double DASH_PERIOD = 9;
+
     void drawLine(List<Point2D> corners, boolean isDashed) {
         var points = withRoundedCorners(corners);
         if (!isDashed) {
@@ -21,7 +24,20 @@ record ArrowLinePainter(Pen pen, Color colour, Color backgroundColour, double st
             return;
         }
         for (int i = 1; i < points.size(); i++) {
-            pen.drawLine(points.get(i - 1), points.get(i), strokeWidth, true, colour);
+            drawDashes(points.get(i - 1), points.get(i));
+        }
+    }
+
+    /// Horizontal dashes start on a fixed grid, because lines that share a level would otherwise
+    /// fill each other's gaps and look like a delivered packet.
+    private void drawDashes(Point2D start, Point2D end) {
+        double leftX = Math.ceil(Math.min(start.getX(), end.getX()) / DASH_PERIOD) * DASH_PERIOD;
+        double rightX = Math.max(start.getX(), end.getX());
+        if (start.getY() != end.getY()) {
+            pen.drawLine(start, end, strokeWidth, true, colour);
+        } else if (leftX < rightX) {
+            pen.drawLine(
+                    point(leftX, end.getY()), point(rightX, end.getY()), strokeWidth, true, colour);
         }
     }
 

@@ -35,11 +35,12 @@ public record HostsViewModel(ExploreViewModel exploreViewModel) implements HostC
     }
 
     @Override
- public void editNetwork() {
- exploreViewModel.network().editorOpenProperty().set(true);
- }
+    public void editNetwork() {
+        exploreViewModel.network().editorOpenProperty().set(true);
+    }
 
- @Override public void fireTimeout(HostId host) {
+    @Override
+    public void fireTimeout(HostId host) {
         exploreViewModel.playback().fireTimeout(host);
     }
 

@@ -42,7 +42,9 @@ class LaptopWindowTest {
             assertTrue(visibleTitles(window).contains("MaybeExecute"));
             int lastStep = current(window).depth();
             var trace = window.model().explore().traceViewModel();
-            Fx.run(() -> trace.selectState(trace.collapsedRunsProperty().get().getLast().lastStepIndex()));
+            Fx.run(() ->
+                    trace.selectState(
+                            trace.collapsedRunsProperty().get().getLast().lastStepIndex()));
             assertTrue(visibleTitles(window).contains("TruncateLogBasedOnCheckpoints"));
             Fx.run(() -> trace.selectState(lastStep));
             ExploreWindowTest.settle(window);

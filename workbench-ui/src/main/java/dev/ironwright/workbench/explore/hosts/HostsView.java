@@ -34,7 +34,7 @@ public final class HostsView extends ScrollPane {
         getStyleClass().add("hosts");
         setFitToWidth(true);
         setContent(grid);
- grid.setOnCutClicked(hostControls::editNetwork);
+        grid.setOnCutClicked(hostControls::editNetwork);
         // A filter, because buttons would use the arrow keys to leave the host view.
         grid.addEventFilter(KeyEvent.KEY_PRESSED, keyboard::handleKey);
         grid.rowCountProperty().subscribe(_ -> setVvalue(0));

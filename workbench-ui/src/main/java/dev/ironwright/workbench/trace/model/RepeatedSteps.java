@@ -1,17 +1,17 @@
 package dev.ironwright.workbench.trace.model;
 
-import java.util.stream.Stream;
-import java.util.Map;
-import dev.ironwright.protocols.Environment;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.protocols.Environment;
 import dev.ironwright.reports.StallMarks;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A run of repeating actions, such as heartbeats, that can be collapsed into one row.
 ///

@@ -1,13 +1,5 @@
 package dev.ironwright.workbench.trace.sequence;
 
-import java.util.Map;
-import dev.ironwright.explorer.Trace;
-import dev.ironwright.explorer.Step;
-import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.protocols.Clock;
-import dev.ironwright.protocols.At;
-import dev.ironwright.protocols.HostId;
-import dev.ironwright.protocols.Environment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ironwright.diagrams.SequenceDiagram;
@@ -15,6 +7,13 @@ import dev.ironwright.diagrams.SequenceDiagram.Arrow;
 import dev.ironwright.diagrams.SequenceDiagram.DiagramRow;
 import dev.ironwright.diagrams.SequenceDiagram.Lane;
 import dev.ironwright.diagrams.SequenceDiagram.PacketOutcome;
+import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Clock;
+import dev.ironwright.protocols.Environment;
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.workbench.trace.model.RepeatedSteps;
 import dev.ironwright.workbench.trace.model.StepRow;
 
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -136,7 +136,9 @@ class CondensedSequenceTest {
         for (int time = 0; time <= 3; time++) {
             var clocks = Map.of(fast, new Clock(time), slow, new Clock(0));
             var environment = Optional.of(new Environment(budget, Set.of(), Set.of(), clocks));
-            var state = new GlobalState(hosts, List.of(), Optional.empty(), Optional.empty(), environment);
+            var state =
+                    new GlobalState(
+                            hosts, List.of(), Optional.empty(), Optional.empty(), environment);
             ticks.add(new Trace.Transition(new Step.Tick(fast), state));
         }
         var trace = new Trace(ticks.getFirst().after(), ticks.subList(1, 4));
