@@ -152,6 +152,10 @@ public final class RunActions {
             notices.showInformation(SEARCH_DISABLED_MESSAGE);
         } else if (workbench.searchRun().isRunning().get()) {
             notices.showInformation("A search is already running. Stop it first.");
+        } else if (explore.ask().keepsCurrentFaults()
+                && !explore.presentationModeProperty().get()) {
+            // A check would let stopped hosts act.
+            explore.ask().askForAnyViolation();
         } else if (explore.mayStartUnreachable()) {
             notices.showInformation(
                     "This trace starts in a state that may be unreachable."

@@ -3,7 +3,7 @@ package dev.ironwright.workbench.commands;
 import com.google.common.collect.Lists;
 
 import dev.ironwright.workbench.controls.Command;
-import dev.ironwright.workbench.explore.ShortestPathViewModel;
+import dev.ironwright.workbench.explore.AskViewModel;
 import dev.ironwright.workbench.session.WorkbenchViewModel;
 
 import javafx.beans.Observable;
@@ -41,7 +41,7 @@ final class StopCommand {
     private static List<Work> allWork(WorkbenchViewModel workbench) {
         var claims = workbench.claims();
         var playback = workbench.explore().playback();
-        var path = workbench.explore().shortestPath();
+        var ask = workbench.explore().ask();
         var lab = workbench.course().lab();
         var analyses = workbench.analyses();
         var all =
@@ -55,11 +55,9 @@ final class StopCommand {
                                 playback.schedulerRunningProperty().or(playback.playingProperty()),
                                 playback::stop),
                         new Work(
-                                path.searchStatusProperty()
-                                        .map(
-                                                ShortestPathViewModel.SearchStatus.Searching.class
-                                                        ::isInstance),
-                                path::cancel),
+                                ask.statusProperty()
+                                        .map(AskViewModel.Status.Searching.class::isInstance),
+                                ask::cancel),
                         new Work(
                                 lab.gradingStateProperty().map(_ -> lab.isGrading()),
                                 lab::cancelGrading));

@@ -5,7 +5,6 @@ import dev.ironwright.reports.TextFormat;
 import dev.ironwright.reports.TraceTree;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.explore.ShortestPathViewModel.SearchStatus;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.run.ViolatedClaim;
@@ -23,7 +22,6 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.StringJoiner;
 
@@ -51,7 +49,6 @@ final class ExploreStatusView extends HBox {
                         viewModel.positionChangeCountProperty(),
                         viewModel.annotationChangeCountProperty(),
                         viewModel.errorMessageProperty(),
-                        viewModel.shortestPath().searchStatusProperty(),
                         viewModel.playback().resultMessageProperty(),
                         viewModel.playback().schedulerRunningProperty(),
                         viewModel.scenario().statusMessageProperty())
@@ -102,7 +99,6 @@ final class ExploreStatusView extends HBox {
                                 Feather.BOOK_OPEN,
                                 viewModel.scenario().statusMessageProperty().get(),
                                 "standing-told"))
-                .or(this::searchResult)
                 .or(() -> wrapped(Feather.SLASH, droppedBranches, "standing-told"))
                 .or(this::previousExploration)
                 .or(() ->
@@ -119,32 +115,7 @@ final class ExploreStatusView extends HBox {
                     "Taking steps…",
                     link("Cancel (Esc)", "cancel-run", playback::stop));
         }
-        var search = viewModel.shortestPath();
-        if (search.searchStatusProperty().get()
-                instanceof SearchStatus.Searching(var target, var census)) {
-            var progress =
-                    census.map(it ->
-                                    String.format(
-                                            Locale.ROOT,
-                                            ": %,d states, depth %s",
-                                            it.distinct(),
-                                            it.depth()))
-                            .orElse("");
-            return information(
-                    Feather.LOADER,
-                    "Searching for the nearest state where "
-                            + ShortestPathViewModel.describeTarget(target)
-                            + progress,
-                    link("Cancel (Esc)", "cancel-way", search::cancel));
-        }
         return Optional.empty();
-    }
-
-    private Optional<HBox> searchResult() {
-        return viewModel.shortestPath().searchStatusProperty().get()
-                        instanceof SearchStatus.Finished(var text, var succeeded)
-                ? information(succeeded ? Feather.FAST_FORWARD : Feather.SLASH, text)
-                : Optional.empty();
     }
 
     /// This message stays until the user acts on it, so it includes the outcome of a save. That

@@ -6,7 +6,6 @@ import dev.ironwright.reports.TraceTree;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.platform.Shortcut;
-import dev.ironwright.workbench.services.InteractiveExplorer.SearchTarget;
 
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
@@ -19,7 +18,6 @@ import javafx.scene.layout.HBox;
 
 import org.kordamp.ikonli.feather.Feather;
 
-import java.util.List;
 import java.util.Locale;
 
 /// The Explore page's toolbar: what is shown, the position, playback, and the side columns.
@@ -67,12 +65,6 @@ final class ExploreToolbar extends HBox {
                         "Last state (End)",
                         branches::goToLastState);
         returnLink = createReturnLink();
-        positionLabel.setId("explore-position");
-        positionLabel.getStyleClass().add("badge-quiet");
-        positionLabel.setMinWidth(USE_PREF_SIZE);
-        positionLabel.setPrefWidth(POSITION_LABEL_WIDTH);
-        initialStateMenu.getStyleClass().add("small");
-        initialStateMenu.setOnShowing(_ -> fillInitialStateMenu());
         var inspection = viewModel.inspection();
         getChildren()
                 .addAll(
@@ -87,7 +79,6 @@ final class ExploreToolbar extends HBox {
                         initialStateMenu,
                         Panes.spacer(),
                         returnLink,
-                        createShortestPathMenu(),
                         moreMenu,
                         columnButton(
                                 "Tabs",
@@ -100,7 +91,16 @@ final class ExploreToolbar extends HBox {
                                 viewModel.traceViewModel().showsCodeProperty(),
                                 inspection::toggleCode),
                         createLeaveButton());
+        showPosition();
+    }
 
+    private void showPosition() {
+        positionLabel.setId("explore-position");
+        positionLabel.getStyleClass().add("badge-quiet");
+        positionLabel.setMinWidth(USE_PREF_SIZE);
+        positionLabel.setPrefWidth(POSITION_LABEL_WIDTH);
+        initialStateMenu.getStyleClass().add("small");
+        initialStateMenu.setOnShowing(_ -> fillInitialStateMenu());
         viewModel.scenario().questions().openedScenarioProperty().subscribe(this::updateControls);
         viewModel.positionChangeCountProperty().subscribe(_ -> updateControls());
         viewModel
@@ -213,48 +213,5 @@ final class ExploreToolbar extends HBox {
             overflowItem.setDisable(true);
             initialStateMenu.getItems().add(overflowItem);
         }
-    }
-
-    private MenuButton createShortestPathMenu() {
-        var menu = new MenuButton("Shortest path to…");
-        menu.setId("ways");
-        menu.getStyleClass().addAll("small", "head-menu");
-        menu.setMinWidth(0);
-        menu.setOnShowing(_ -> menu.getItems().setAll(searchTargetItems()));
-        // A menu without entries does not open, and so would never be filled.
-        menu.getItems().add(MenuItems.disabled(""));
-        List.<ObservableValue<?>>of(
-                        viewModel.presentationModeProperty(),
-                        viewModel.bugHuntModeProperty(),
-                        viewModel.scenario().questions().openedScenarioProperty())
-                .forEach(it ->
-                        it.subscribe(_ ->
-                                Panes.setShown(
-                                        menu,
-                                        !viewModel.isSearchDisabled()
-                                                && !viewModel.presentationModeProperty().get())));
-        return menu;
-    }
-
-    private List<MenuItem> searchTargetItems() {
-        var searchTargets = viewModel.shortestPath().searchTargets();
-        if (searchTargets.isEmpty()) {
-            return List.of(MenuItems.disabled("The model has neither goals nor claims"));
-        }
-        return MenuFilter.withFilterField(
-                searchTargets.stream()
-                        .map(searchTarget ->
-                                MenuItems.of(
-                                        menuLabel(searchTarget),
-                                        () -> viewModel.shortestPath().startSearch(searchTarget)))
-                        .toList());
-    }
-
-    private static String menuLabel(SearchTarget searchTarget) {
-        return switch (searchTarget) {
-            case SearchTarget.Goal(var goalName) -> "the goal " + goalName;
-            case SearchTarget.Violation(var claimName) -> "a violation of " + claimName;
-            case SearchTarget.AnyViolation _ -> "a violation of any claim";
-        };
     }
 }

@@ -104,7 +104,10 @@ public final class ExploreView extends StackPane {
                         new ExplorationMenu(viewModel, fileChoosers, libraryEntries),
                         new MoreMenu(viewModel, fileChoosers, context, sidebar, diagramPane));
         topBars.getChildren()
-                .addAll(context.views().hintBar(), new StallBar(viewModel.traceViewModel()));
+                .addAll(
+                        new AskBar(viewModel),
+                        context.views().hintBar(),
+                        new StallBar(viewModel.traceViewModel()));
         List.of(topBars, bottomBars, statusSlot).forEach(it -> it.setMinHeight(USE_PREF_SIZE));
         getChildren().add(new VBox(toolbar, topBars, createContent(context), bottomBars));
 

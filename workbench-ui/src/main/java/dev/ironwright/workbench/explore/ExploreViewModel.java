@@ -55,7 +55,6 @@ public final class ExploreViewModel {
     private final PathDiagrams pathDiagrams;
     private final BranchNavigation branches = new BranchNavigation(this);
     private final ExecutionDiagrams diagrams;
-    private final ShortestPathViewModel shortestPath;
     private final AskViewModel ask;
     private final ScenarioViewModel scenario;
     private final ExplorationHistory explorationHistory = new ExplorationHistory();
@@ -79,7 +78,6 @@ public final class ExploreViewModel {
         pathDiagrams =
                 new PathDiagrams(
                         traceViewModel, diagrams, threads, this::onNotesChanged, this::showError);
-        shortestPath = new ShortestPathViewModel(this, threads);
         ask = new AskViewModel(this, threads);
         scenario = new ScenarioViewModel(this, services, threads, exportWriter);
         playback = new PlaybackViewModel(this, threads);
@@ -152,10 +150,6 @@ public final class ExploreViewModel {
 
     public AskViewModel ask() {
         return ask;
-    }
-
-    public ShortestPathViewModel shortestPath() {
-        return shortestPath;
     }
 
     public ScenarioViewModel scenario() {
@@ -265,7 +259,6 @@ public final class ExploreViewModel {
         isLoadingSession = false;
         errorMessage.set("");
         if (session.get().filter(newSession::hasSameTree).isEmpty()) {
-            shortestPath.cancel();
             ask.reset();
             session.get()
                     .ifPresent(previousSession -> scenario.storeMetadata(previousSession.tree()));
@@ -335,7 +328,6 @@ public final class ExploreViewModel {
         isLoadingSession = true;
         playback.pause();
         playback.onPositionChanged();
-        shortestPath.cancel();
         ask.reset();
         session.get().ifPresent(previousSession -> scenario.storeMetadata(previousSession.tree()));
         session.set(Optional.empty());
@@ -454,7 +446,6 @@ public final class ExploreViewModel {
         var node = currentSession.tree().currentNode();
         explorationHistory.recordMove(new ExplorationHistory.Location(currentSession, node));
         var pathNodes = visiblePath(currentSession.tree());
-        shortestPath.onPositionChanged();
         ask.onPositionChanged();
         scenario.clearSavedMessage();
         playback.onPositionChanged();

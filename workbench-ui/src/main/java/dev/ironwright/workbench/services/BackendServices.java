@@ -1,7 +1,6 @@
 package dev.ironwright.workbench.services;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.operations.check.ModelCheck;
@@ -68,7 +67,7 @@ public record BackendServices(
     /// Opens a model for interactive exploration.
     @FunctionalInterface
     public interface ExplorerFactory {
-        InteractiveExplorer createExplorer(Instance instance, Plan searchPlan);
+        InteractiveExplorer createExplorer(Instance instance);
     }
 
     /// Returns these services with a checker whose random searches all use one seed.

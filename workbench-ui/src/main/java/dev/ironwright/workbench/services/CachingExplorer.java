@@ -1,36 +1,31 @@
 package dev.ironwright.workbench.services;
 
-import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.explorer.Plan;
-import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioReplayer;
-import dev.ironwright.invariants.scenario.ShortestPathFinder;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.List;
 import java.util.Optional;
 
 /// Implements [InteractiveExplorer] with the model checker's transition caches. The caches are not
-/// thread-safe, so access is locked; shortest-path searches use their own.
+/// thread-safe, so access is locked.
 final class CachingExplorer implements InteractiveExplorer {
 
     private final Instance instance;
-    private final Plan searchPlan;
+
     private final Object stepperLock = new Object();
     private final Object claimsLock = new Object();
     private Optional<SuccessorGenerator> stepper = Optional.empty();
     private Optional<StateClaims> claimEvaluator = Optional.empty();
 
-    CachingExplorer(Instance instance, Plan searchPlan) {
+    CachingExplorer(Instance instance) {
         this.instance = instance;
-        this.searchPlan = searchPlan;
     }
 
     @Override
@@ -69,24 +64,6 @@ final class CachingExplorer implements InteractiveExplorer {
     @Override
     public ReplayResult replayRevealingAnswers(Scenario scenario) {
         return new ScenarioReplayer(instance).replayRevealingAnswers(scenario);
-    }
-
-    @Override
-    public ShortestPathFinder.PathResult shortestPath(
-            GlobalState startState,
-            SearchTarget target,
-            Control searchControl,
-            Progress.Listener listener) {
-        var pathFinder = new ShortestPathFinder(instance, searchPlan);
-        return switch (target) {
-            case SearchTarget.Goal(var goalName) ->
-                    pathFinder.findPathToGoal(startState, goalName, searchControl, listener);
-            case SearchTarget.Violation(var claimName) ->
-                    pathFinder.findPathToViolation(
-                            startState, List.of(claimName), searchControl, listener);
-            case SearchTarget.AnyViolation _ ->
-                    pathFinder.findPathToViolation(startState, List.of(), searchControl, listener);
-        };
     }
 
     private SuccessorGenerator stepper() {

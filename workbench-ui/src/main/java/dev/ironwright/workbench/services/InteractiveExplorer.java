@@ -1,14 +1,11 @@
 package dev.ironwright.workbench.services;
 
-import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
-import dev.ironwright.invariants.scenario.ShortestPathFinder;
 
 import java.util.List;
 
@@ -31,13 +28,6 @@ public interface InteractiveExplorer {
     /// Replays a scenario, including the states that its questions ask about.
     ReplayResult replayRevealingAnswers(Scenario scenario);
 
-    /// Searches for the shortest path from a state to a target.
-    ShortestPathFinder.PathResult shortestPath(
-            GlobalState startState,
-            SearchTarget target,
-            Control searchControl,
-            Progress.Listener listener);
-
     /// The result of evaluating all claims on a state and the step that led to it.
     ///
     /// @param violations the violated claims, each with its violating arguments
@@ -54,18 +44,5 @@ public interface InteractiveExplorer {
             violations = List.copyOf(violations);
             reachedGoals = List.copyOf(reachedGoals);
         }
-    }
-
-    /// The target of a shortest-path search.
-    sealed interface SearchTarget {
-
-        /// A state that satisfies the named goal.
-        record Goal(String goalName) implements SearchTarget {}
-
-        /// A state or step that violates the named claim.
-        record Violation(String claimName) implements SearchTarget {}
-
-        /// A state or step that violates any claim.
-        record AnyViolation() implements SearchTarget {}
     }
 }

@@ -115,6 +115,9 @@ class AskViewModelTest {
                 explore.hosts()
                         .updateInterventions(it -> it.withStopToggled(new HostId("host", 2))));
         assertEquals(new Status.Earlier(no.text()), status());
+        run(() -> explore.scenario().openScenario(file));
+        assertEquals("host2.held == true", ask.textProperty().get());
+        assertEquals(new Status.Earlier(no.text()), status());
     }
 
     @ParameterizedTest

@@ -2,7 +2,6 @@ package dev.ironwright.workbench.explore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,7 +14,6 @@ import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.fixtures.Relays;
 import dev.ironwright.workbench.questions.ConfirmationViewModel;
 import dev.ironwright.workbench.services.BackendServices;
-import dev.ironwright.workbench.services.InteractiveExplorer.SearchTarget;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -126,47 +124,6 @@ class ExploreViewModelTest {
         var violations = current().claimResults().orElseThrow().violations();
         assertEquals(List.of("NeverTwice"), violations.stream().map(it -> it.property()).toList());
         assertTrue(explore.traceViewModel().endsInFailureProperty().get());
-    }
-
-    @Test
-    void shortestPathSearchMovesToTheViolatingState() {
-        begin();
-        assertEquals(
-                List.of(new SearchTarget.Goal("Started"), new SearchTarget.Violation("NeverTwice")),
-                explore.shortestPath().searchTargets());
-        explore.shortestPath().startSearch(new SearchTarget.Violation("NeverTwice"));
-        settle();
-        var finished =
-                assertInstanceOf(
-                        ShortestPathViewModel.SearchStatus.Finished.class,
-                        explore.shortestPath().searchStatusProperty().get());
-        assertEquals("After 4 steps, NeverTwice is violated.", finished.message());
-        assertEquals(4, current().depth());
-        assertEquals(
-                "./ironwright scenario Relay.java --violation NeverTwice",
-                explore.scenario().commandLineProperty().get());
-    }
-
-    @Test
-    void cancelledPathSearchReportsNoResult() {
-        begin();
-        explore.shortestPath().startSearch(new SearchTarget.Goal("Started"));
-        explore.shortestPath().cancel();
-        settle();
-        assertInstanceOf(
-                ShortestPathViewModel.SearchStatus.Idle.class,
-                explore.shortestPath().searchStatusProperty().get());
-        assertEquals(0, current().depth());
-    }
-
-    @Test
-    void pathSearchResultDoesNotChangeTheSelectionIfTheUserMovedMeanwhile() {
-        begin();
-        explore.shortestPath().startSearch(new SearchTarget.Goal("Started"));
-        explore.actionList().takeStep(step("Hand"));
-        settle();
-        assertEquals(1, current().depth());
-        assertEquals(3, explore.explorationTree().orElseThrow().nodeCount());
     }
 
     @Test

@@ -58,7 +58,7 @@ class ExercisesWindowTest {
             assertEquals(1, tree(window).activePath().size());
             window.clickTab("Actions");
             assertFalse(window.shows(".choice-list"));
-            assertFalse(window.shows("#ways"));
+            assertFalse(window.shows("#ask"));
             window.click("#next-slide");
             window.press(KeyCode.PAGE_DOWN);
             settle(window);
@@ -123,7 +123,7 @@ class ExercisesWindowTest {
             window.until(
                     "the explorer", () -> window.model().explore().explorationTree().isPresent());
             settle(window);
-            assertFalse(window.shows("#ways"));
+            assertFalse(window.shows("#ask"));
 
             assertFalse(window.model().canRun().get());
             window.press(KeyCode.F5);
@@ -142,7 +142,7 @@ class ExercisesWindowTest {
             var saved = Files.readString(file);
             assertTrue(saved.contains("\ncheck: violates MutualExclusion\n"), saved);
             Fx.run(() -> window.model().setBugHunt(false));
-            window.until("the search", () -> window.shows("#ways"));
+            window.until("the search", () -> window.shows("#ask"));
             assertTrue(window.model().canRun().get());
         }
     }

@@ -5,21 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Iterables;
 
-import dev.ironwright.workbench.explore.ShortestPathViewModel;
+import dev.ironwright.workbench.explore.AskViewModel;
 import dev.ironwright.workbench.explore.hosts.ActionListRow;
 import dev.ironwright.workbench.explore.hosts.ActionListViewModel.LoadStatus;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.run.RunState;
-import dev.ironwright.workbench.services.InteractiveExplorer.SearchTarget;
 import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
 
-import javafx.scene.Node;
-import javafx.scene.control.ContextMenu;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Window;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,7 +25,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /// Tests the Explore page with mouse and keyboard input, and saves screenshots.
 @Tag("integration")
@@ -82,10 +77,7 @@ class ExploreWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "paxos");
             takeFourSteps(window);
-            var goal =
-                    Fx.call(() ->
-                            window.model().explore().shortestPath().searchTargets().getFirst());
-            findShortestPath(window, goal);
+            goToAnswer(window, "ValueIsLearned");
             window.until("the goal", () -> reachesGoal(window));
             window.screenshot("23-shortest-way");
             Fx.run(() -> window.appearance().toggleTheme());
@@ -128,7 +120,7 @@ class ExploreWindowTest {
     }
 
     @Test
-    void undeliverablePacketsAreShownOnRequestAndThePathMenuHasAFilter() {
+    void undeliverablePacketsAreShownOnRequest() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "raft");
             // Two candidates of one term do not accept each other's requests for a vote.
@@ -141,17 +133,6 @@ class ExploreWindowTest {
             int visibleCount = Fx.call(() -> choices.visiblePackets().get().size());
             window.click("#idle-packets");
             window.until("all packets", () -> choices.visiblePackets().get().size() > visibleCount);
-
-            window.click("#ways");
-            window.until(
-                    "the filter of the menu",
-                    () -> findInOpenMenu("#menu-filter").filter(Node::isFocused).isPresent());
-            window.type("committed");
-            window.screenshot("75-filtered-ways");
-            window.press(KeyCode.ENTER);
-            window.await(
-                    window.model().explore().shortestPath().searchStatusProperty(),
-                    ShortestPathViewModel.SearchStatus.Finished.class::isInstance);
         }
     }
 
@@ -219,7 +200,7 @@ class ExploreWindowTest {
             int depth = window.model().trace().selectedStateIndexProperty().get();
             assertEquals(depth, current(window).depth());
             window.screenshot("26-from-a-trace-dark");
-            findShortestPath(window, new SearchTarget.AnyViolation());
+            goToAnswer(window, "a claim is violated");
             window.until("the claim", () -> violatesClaim(window));
             window.screenshot("27-broken-claim-dark");
             Fx.run(() -> window.appearance().toggleTheme());
@@ -286,13 +267,6 @@ class ExploreWindowTest {
     }
 
     /// Returns the first node in an open context menu that matches the selector.
-    private static Optional<Node> findInOpenMenu(String selector) {
-        return Window.getWindows().stream()
-                .filter(ContextMenu.class::isInstance)
-                .flatMap(menu -> menu.getScene().getRoot().lookupAll(selector).stream())
-                .findFirst();
-    }
-
     static void explore(OpenWindow window, String spec) {
         open(window, spec);
         window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
@@ -341,12 +315,14 @@ class ExploreWindowTest {
         window.click("#disabled-too");
     }
 
-    private static void findShortestPath(OpenWindow window, SearchTarget target) {
-        var shortestPath = window.model().explore().shortestPath();
-        Fx.run(() -> shortestPath.startSearch(target));
-        window.await(
-                shortestPath.searchStatusProperty(),
-                ShortestPathViewModel.SearchStatus.Finished.class::isInstance);
+    private static void goToAnswer(OpenWindow window, String question) {
+        var ask = window.model().explore().ask();
+        Fx.run(() -> {
+            ask.textProperty().set(question);
+            ask.ask();
+        });
+        window.await(ask.statusProperty(), AskViewModel.Status.Answered.class::isInstance);
+        Fx.run(ask::goToEnd);
         settle(window);
     }
 

@@ -5,6 +5,7 @@ import dev.ironwright.reports.intervention.ScenarioBranch;
 import dev.ironwright.reports.intervention.UserInterventions;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
+import dev.ironwright.workbench.explore.tree.SavedAnswer;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -134,6 +135,7 @@ public final class ScenarioTreeReader {
     }
 
     private void applyDirective(String directive, ExplorationNode node) {
+        SavedAnswer.parse(directive).ifPresent(it -> it.addTo(node));
         var commandMatcher = COMMAND_PATTERN.matcher(directive);
         if (directive.equals("here")) {
             savedCurrentNode = Optional.of(node);

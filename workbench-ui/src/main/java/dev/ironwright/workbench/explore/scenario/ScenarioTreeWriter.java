@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 /// |---|---|
 /// | `#@ stopped HOST` and so on | the interventions; see [InterventionDirectives] |
 /// | `#@ command N TITLE` | the last N steps were taken by one command |
+/// | `#@ asked QUESTION => ANSWER` | an answer about this state |
 /// | `#@ here` | the current state |
 /// | `#@ branch N` | starts a path that shares its first N states with the previous one |
 /// | `#> LINE` | a line of that path |

@@ -59,12 +59,10 @@ public final class ExploredModel {
         this.boundedInstance = boundedInstance;
         // The other options of a check would make the answers differ from those of `scenario`.
         questionPlan = Plan.DEFAULT.withWorkers(plan.workers());
-        boundedExploration = explorationFactory.createExplorer(boundedInstance, plan);
+        boundedExploration = explorationFactory.createExplorer(boundedInstance);
         enlargedInstance = Suppliers.memoize(() -> BoundLifter.liftBounds(boundedInstance));
         enlargedExploration =
-                Suppliers.memoize(() ->
-                        explorationFactory.createExplorer(
-                                enlargedInstance.get(), withStateLimit(plan)));
+                Suppliers.memoize(() -> explorationFactory.createExplorer(enlargedInstance.get()));
         possibleSteps =
                 new PossibleSteps(
                         boundedInstance,

@@ -1,0 +1,129 @@
+package dev.ironwright.workbench.explore;
+
+import dev.ironwright.operations.explore.Answer;
+import dev.ironwright.operations.explore.SearchScope;
+import dev.ironwright.reports.TextFormat;
+import dev.ironwright.workbench.controls.Buttons;
+import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.explore.AskViewModel.Status;
+
+import javafx.beans.value.ObservableValue;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+
+import java.util.List;
+
+/// The line in which the user asks what can happen after the current state, and reads the answer.
+final class AskBar extends HBox {
+    private final AskViewModel viewModel;
+    private final Label answerLabel = new Label();
+    private final HBox links = new HBox();
+
+    AskBar(ExploreViewModel explore) {
+        super(8);
+        viewModel = explore.ask();
+        setId("ask");
+        getStyleClass().add("ask-bar");
+        setAlignment(Pos.CENTER_LEFT);
+        setMinWidth(0);
+        var prompt = new Label("Can it happen that");
+        prompt.setMinWidth(USE_PREF_SIZE);
+        var field = new QuestionField(viewModel);
+        field.prefWidthProperty().bind(widthProperty().multiply(0.26));
+        field.setMinWidth(USE_PREF_SIZE);
+        var keepsFaults = new CheckBox("Keep faults");
+        keepsFaults.setId("keep-faults");
+        keepsFaults.setMinWidth(USE_PREF_SIZE);
+        keepsFaults.selectedProperty().bindBidirectional(viewModel.keepsFaultsProperty());
+        Buttons.setHelpText(keepsFaults, "Keep the stops, partitions and drops of this state");
+        answerLabel.setId("answer");
+        answerLabel.setMinWidth(0);
+        Buttons.showHelpOnHover(answerLabel);
+        links.setAlignment(Pos.CENTER_LEFT);
+        links.setMinWidth(USE_PREF_SIZE);
+        getChildren().addAll(prompt, field, keepsFaults, answerLabel, links);
+        viewModel.statusProperty().subscribe(this::showStatus);
+        Runnable updateVisibility =
+                () -> {
+                    Panes.setShown(keepsFaults, viewModel.hasFaults());
+                    Panes.setShown(
+                            this,
+                            explore.explorationTree().isPresent()
+                                    && !explore.isSearchDisabled()
+                                    && !explore.presentationModeProperty().get());
+                };
+        List.<ObservableValue<?>>of(
+                        explore.positionChangeCountProperty(),
+                        explore.presentationModeProperty(),
+                        explore.bugHuntModeProperty(),
+                        explore.scenario().questions().openedScenarioProperty())
+                .forEach(it -> it.subscribe(_ -> updateVisibility.run()));
+    }
+
+    private void showStatus(Status status) {
+        switch (status) {
+            case Status.Unasked _ -> show("", "ask-detail");
+            case Status.Rejected(var problem) -> show("Cannot ask: " + problem, "ask-problem");
+            case Status.Searching(var _, var states) ->
+                    show(
+                            "Searching…"
+                                    + (states == 0
+                                            ? ""
+                                            : " " + TextFormat.formatCount(states, "state")),
+                            "ask-detail",
+                            link("Cancel (Esc)", "cancel-question", viewModel::cancel));
+            case Status.Earlier(var answer) ->
+                    show(
+                            "Earlier answer: " + answer + ".",
+                            "ask-detail",
+                            link("Ask again", "ask-again", viewModel::ask));
+            case Status.Answered answered ->
+                    show(
+                            answered.answer().text() + ".",
+                            answered.answer() instanceof Answer.Failed
+                                    ? "ask-problem"
+                                    : "ask-answer",
+                            linksOf(answered.answer()));
+        }
+    }
+
+    private Button[] linksOf(Answer answer) {
+        if (!answer.steps().isEmpty()) {
+            return new Button[] {
+                link("Play", "play-answer", viewModel::play),
+                link("Go there", "end-of-answer", viewModel::goToEnd)
+            };
+        }
+        return answer instanceof Answer.No no
+                ? no.widerScope().stream()
+                        .map(it -> link(labelOf(it), "widen-question", viewModel::widen))
+                        .toArray(Button[]::new)
+                : new Button[0];
+    }
+
+    private static String labelOf(SearchScope scope) {
+        return switch (scope) {
+            case SearchScope.Within(var raised) -> "Try " + raised.getLast().text();
+            case SearchScope.BeyondBounds _ -> "Search beyond the bounds";
+        };
+    }
+
+    private void show(String text, String styleClass, Button... newLinks) {
+        answerLabel.setText(text);
+        answerLabel.getStyleClass().setAll("label", styleClass);
+        answerLabel.setAccessibleHelp(text);
+        answerLabel.setTooltip(null);
+        Panes.setShown(answerLabel, !text.isEmpty());
+        Panes.keepFocusWithin(links);
+        links.getChildren().setAll(newLinks);
+    }
+
+    private static Button link(String text, String id, Runnable action) {
+        var link = Buttons.linkButton(text, action);
+        link.setId(id);
+        return link;
+    }
+}
