@@ -38,7 +38,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /// Exports the displayed trace, and opens saved traces by replaying them against their model.
 public final class TraceFiles {
@@ -180,47 +179,31 @@ public final class TraceFiles {
                                     + " scenario instead.");
             return;
         }
-        var shown = workbench.trace();
-        boolean isShown = showsOwnPath() || workbench.explore().branches().isOnCheckedTrace();
-        var sequenceDiagram = CondensedSequence.of(shown);
-        var fullSequence = shown.sequenceDiagramProperty().get();
-        UnaryOperator<ExportableTrace> asShown =
-                it ->
-                        isShown
-                                ? it.withFullSequence(fullSequence)
-                                        .withVisibleSequence(sequenceDiagram)
-                                : it;
         var notes = explorationNotes();
-        var pageParts = pageContents.pageParts(displayedTrace, isShown, file);
-        boolean isOwnPath = showsOwnPath();
-        var manualExecution =
-                isOwnPath
+        var execution =
+                showsOwnPath()
                         ? workbench.explore().activeExecution()
                         : displayedTrace.injectedFaults().map(InjectedFaults::execution);
-        Supplier<ExportableTrace> exported =
-                () ->
-                        pageParts
-                                .apply(
-                                        asShown.apply(
-                                                toExportable(
-                                                        displayedTrace,
-                                                        manualExecution,
-                                                        isOwnPath)))
-                                .withNotes(notes);
-        write(
-                "trace",
-                () ->
-                        format.map(it -> it.export(exported.get()))
-                                .orElseGet(() ->
-                                        ExportResult.of(
-                                                toItfJson(
-                                                                displayedTrace,
-                                                                notes,
-                                                                manualExecution,
-                                                                file)
-                                                        .getBytes(StandardCharsets.UTF_8))),
-                file,
-                choosers);
+        if (format.isPresent()) {
+            var exportable = prepareExport(displayedTrace, execution, file);
+            write("trace", () -> format.get().export(exportable.get().withNotes(notes)), file, choosers);
+        } else {
+            Supplier<String> json = () -> toItfJson(displayedTrace, notes, execution, file);
+            write("trace", () -> ExportResult.of(json.get().getBytes(StandardCharsets.UTF_8)), file, choosers);
+        }
+    }
+
+    /// Reads what the window shows, and returns the task that builds the export from it.
+    private Supplier<ExportableTrace> prepareExport(DisplayedTrace trace, Optional<ManualExecution> execution, Path file) {
+        boolean isOwnPath = showsOwnPath();
+        boolean isShown = isOwnPath || workbench.explore().branches().isOnCheckedTrace();
+        var visibleSequence = CondensedSequence.of(workbench.trace());
+        var fullSequence = workbench.trace().sequenceDiagramProperty().get();
+        var pageParts = pageContents.pageParts(trace, isShown, file);
+        return () -> {
+            var exportable = pageParts.apply(toExportable(trace, execution, isOwnPath));
+            return isShown ? exportable.withFullSequence(fullSequence).withVisibleSequence(visibleSequence) : exportable;
+        };
     }
 
     private boolean isPathOutOfBounds() {

@@ -18,7 +18,7 @@ function startTraceViewer(branch, signal) {
 
   function show(step) {
     here = Math.max(0, Math.min(steps.length - 1, step));
-    for (const list of [steps, rows, all("figure > svg")]) {
+    for (const list of [steps, rows, all("figure > svg"), all("figure > p")]) {
       list.forEach((each, i) => each.classList.toggle("here", i === here));
     }
     for (const list of [codes, all("#states section")]) {
@@ -27,7 +27,7 @@ function startTraceViewer(branch, signal) {
     all("#notes p").forEach(each => each.hidden = Number(each.dataset.state) !== here);
     if (codes[here]) fillExcerpts(codes[here]);
     byId("position").textContent = `State ${here + 1} of ${steps.length}`;
-    byId("cursor").style.left = 100 * (left + (here + 1) * stateWidth) + "%";
+    byId("cursor").style.left = 100 * (left + (here + 0.5) * stateWidth) + "%";
     slider.ariaValueNow = here + 1;
     slider.ariaValueText = `State ${here + 1}: ${steps[here].innerText}`;
     byId("previous").disabled = here === 0;

@@ -130,7 +130,8 @@ public final class StripView extends Region {
         graphics.save();
         graphics.scale(scale, scale);
         drawing.draw(new CanvasPen(graphics));
-        double x = Math.floor(drawing.leftOf(content.stateIndex() + 1)) - 1;
+        int index = content.stateIndex();
+double x = Math.floor((drawing.leftOf(index) + drawing.leftOf(index + 1)) / 2);
         graphics.setFill(isFocusVisible() ? theme.accentColour() : theme.textColour());
         graphics.fillRect(x - 1, 0, 2, drawing.height());
         graphics.fillPolygon(new double[] {x - 5, x + 5, x}, new double[] {0, 0, 6}, 3);
