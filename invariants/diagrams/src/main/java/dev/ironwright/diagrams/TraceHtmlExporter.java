@@ -183,9 +183,13 @@ final class TraceHtmlExporter {
 
     private String picturesHtml() {
         return exportableTrace.pictures().stream()
-                .map(picture -> SvgPen.renderSvg(new PictureDrawing(picture, PictureColours.LIGHT))).collect(Collectors.joining())
- + IntStream.range(0, exportableTrace.pictures().size()).mapToObj(this::faultsHtml).collect(Collectors.joining());
- }
+                        .map(picture ->
+                                SvgPen.renderSvg(new PictureDrawing(picture, PictureColours.LIGHT)))
+                        .collect(Collectors.joining())
+                + IntStream.range(0, exportableTrace.pictures().size())
+                        .mapToObj(this::faultsHtml)
+                        .collect(Collectors.joining());
+    }
 
     /// Names the faults below a model's picture, which draws a stopped host like a working one.
     private String faultsHtml(int stateIndex) {

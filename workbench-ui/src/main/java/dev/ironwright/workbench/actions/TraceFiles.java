@@ -186,15 +186,24 @@ public final class TraceFiles {
                         : displayedTrace.injectedFaults().map(InjectedFaults::execution);
         if (format.isPresent()) {
             var exportable = prepareExport(displayedTrace, execution, file);
-            write("trace", () -> format.get().export(exportable.get().withNotes(notes)), file, choosers);
+            write(
+                    "trace",
+                    () -> format.get().export(exportable.get().withNotes(notes)),
+                    file,
+                    choosers);
         } else {
             Supplier<String> json = () -> toItfJson(displayedTrace, notes, execution, file);
-            write("trace", () -> ExportResult.of(json.get().getBytes(StandardCharsets.UTF_8)), file, choosers);
+            write(
+                    "trace",
+                    () -> ExportResult.of(json.get().getBytes(StandardCharsets.UTF_8)),
+                    file,
+                    choosers);
         }
     }
 
     /// Reads what the window shows, and returns the task that builds the export from it.
-    private Supplier<ExportableTrace> prepareExport(DisplayedTrace trace, Optional<ManualExecution> execution, Path file) {
+    private Supplier<ExportableTrace> prepareExport(
+            DisplayedTrace trace, Optional<ManualExecution> execution, Path file) {
         boolean isOwnPath = showsOwnPath();
         boolean isShown = isOwnPath || workbench.explore().branches().isOnCheckedTrace();
         var visibleSequence = CondensedSequence.of(workbench.trace());
@@ -202,7 +211,9 @@ public final class TraceFiles {
         var pageParts = pageContents.pageParts(trace, isShown, file);
         return () -> {
             var exportable = pageParts.apply(toExportable(trace, execution, isOwnPath));
-            return isShown ? exportable.withFullSequence(fullSequence).withVisibleSequence(visibleSequence) : exportable;
+            return isShown
+                    ? exportable.withFullSequence(fullSequence).withVisibleSequence(visibleSequence)
+                    : exportable;
         };
     }
 

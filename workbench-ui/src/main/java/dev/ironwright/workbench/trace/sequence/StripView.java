@@ -131,7 +131,7 @@ public final class StripView extends Region {
         graphics.scale(scale, scale);
         drawing.draw(new CanvasPen(graphics));
         int index = content.stateIndex();
-double x = Math.floor((drawing.leftOf(index) + drawing.leftOf(index + 1)) / 2);
+        double x = Math.floor((drawing.leftOf(index) + drawing.leftOf(index + 1)) / 2);
         graphics.setFill(isFocusVisible() ? theme.accentColour() : theme.textColour());
         graphics.fillRect(x - 1, 0, 2, drawing.height());
         graphics.fillPolygon(new double[] {x - 5, x + 5, x}, new double[] {0, 0, 6}, 3);
