@@ -57,7 +57,11 @@ public final class ScenarioCommand implements Command {
                             "--max-depth",
                             Integer.MAX_VALUE,
                             "limits the continuation to fewer than N steps"),
-                    OptionSpecs.maxStatesOption(),
+                    OptionSpecs.countOption(
+                            "--max-states",
+                            Long.MAX_VALUE,
+                            "stops after N distinct states (default: 20 million;",
+                            "fewer with faults or outside the bounds)"),
                     OptionSpecs.maxTimeOption(),
                     OptionSpecs.formatOption(),
                     OptionSpecs.scenarioFileOption(
