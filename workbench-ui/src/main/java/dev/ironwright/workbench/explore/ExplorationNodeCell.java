@@ -35,11 +35,15 @@ final class ExplorationNodeCell extends TreeCell<VisitedRow> {
 
     private final ExploreViewModel viewModel;
     private final Set<ExplorationNode> nodesOnPath;
+    private List<?> shownAppearance = List.of();
+    private @Nullable Node shownGraphic;
+    private @Nullable String shownHelp;
 
     ExplorationNodeCell(ExploreViewModel viewModel, Set<ExplorationNode> nodesOnPath) {
         this.viewModel = viewModel;
         this.nodesOnPath = nodesOnPath;
         setPrefWidth(0);
+Buttons.showHelpOnHover(this);
         addEventFilter(
                 MouseEvent.MOUSE_PRESSED,
                 event -> {
@@ -53,13 +57,29 @@ final class ExplorationNodeCell extends TreeCell<VisitedRow> {
     @Override
     protected void updateItem(@Nullable VisitedRow row, boolean isEmpty) {
         super.updateItem(row, isEmpty);
-        setText(null);
-        setGraphic(null);
-        setTooltip(null);
-        var shownNode = isEmpty || row == null ? null : row.node();
-        if (!isEmpty && row != null) {
-            showRow(row);
+        redraw();
+    }
+
+    /// Shows the row's current annotations. Its nodes are replaced only if they would differ,
+    /// because styling new ones for every row takes longer than the step itself.
+    void redraw() {
+        var row = isEmpty() ? null : getItem();
+        var shownNode = row == null ? null : row.node();
+        if (row == null) {
+            setGraphic(null);
+            setAccessibleHelp(null);
+        } else {
+            var appearance = appearanceOf(row);
+            if (!appearance.equals(shownAppearance)) {
+                shownAppearance = appearance;
+                showRow(row);
+                shownGraphic = getGraphic();
+                shownHelp = getAccessibleHelp();
+            }
+            setGraphic(shownGraphic);
+            setAccessibleHelp(shownHelp);
         }
+
         pseudoClassStateChanged(
                 ON_PATH_PSEUDO_CLASS, shownNode != null && nodesOnPath.contains(shownNode));
         pseudoClassStateChanged(
@@ -70,6 +90,21 @@ final class ExplorationNodeCell extends TreeCell<VisitedRow> {
                         .isPresent());
     }
 
+    /// Returns everything that determines how a row looks.
+    private List<?> appearanceOf(VisitedRow row) {
+        var nodes =
+                row instanceof VisitedRow.CommandRow command
+                        ? command.stepNodes()
+                        : List.of(row.node());
+        return List.of(
+                row,
+                tooltipText(row.node()),
+                nodes.stream().anyMatch(ExplorationNode::violatesClaim),
+                nodes.stream().anyMatch(node -> !node.firstReachedGoals().isEmpty()),
+                viewModel.inspection().comparedNodeProperty().get(),
+                viewModel.explorationTree().flatMap(it -> it.checkedTraceEndingIn(row.node())).map(it -> it.title()));
+    }
+
     private void showRow(VisitedRow row) {
         switch (row) {
             case VisitedRow.StateRow(var node) -> {
@@ -77,7 +112,7 @@ final class ExplorationNodeCell extends TreeCell<VisitedRow> {
                         withVerdict(
                                 withAnswers(withDroppedBranches(createRow(node), node), node),
                                 node));
-                setTooltip(Buttons.createTooltip(tooltipText(node)));
+                setAccessibleHelp(tooltipText(node));
             }
             case VisitedRow.CommandRow(var title, var stepNodes) -> {
                 var stepCountLabel = styledLabel(stepNodes.size() + " steps", "step-index");
@@ -124,7 +159,7 @@ final class ExplorationNodeCell extends TreeCell<VisitedRow> {
     private HBox showNumberedText(ExplorationNode node, String text, String styleClass) {
         var row = numberedRow(node, text, styleClass);
         setGraphic(row);
-        setTooltip(Buttons.createTooltip(text));
+        setAccessibleHelp(text);
         return row;
     }
 

@@ -75,7 +75,7 @@ final class ExplorationTreeView extends VBox {
         viewModel.positionChangeCountProperty().subscribe(_ -> syncWithModel());
         viewModel.annotationChangeCountProperty().subscribe(_ -> syncWithModel());
         viewModel.traceViewModel().hiddenActions().subscribe(this::syncWithModel);
-        viewModel.inspection().comparedNodeProperty().subscribe(treeView::refresh);
+        viewModel.inspection().comparedNodeProperty().subscribe(this::redrawCells);
     }
 
     private HBox createHeader() {
@@ -172,33 +172,53 @@ final class ExplorationTreeView extends VBox {
             shownOutlines = outlines;
             var previousItemsByRow = Map.copyOf(treeItemsByRow);
             treeItemsByRow.clear();
-            treeView.getRoot().getChildren().setAll(createItems(outlines, previousItemsByRow));
+            showChildren(treeView.getRoot(), outlines, previousItemsByRow);
         }
-        treeView.refresh();
+        redrawCells();
         explorationTree
                 .flatMap(tree -> findItemOf(tree.currentNode(), selectedRow))
                 .ifPresent(this::expandAndScrollTo);
     }
 
-    /// Recursively creates a tree item for each outline. A row that was shown before keeps its
-    /// expanded or collapsed state. A new row starts expanded, unless it groups the steps of
-    /// one user command.
-    private List<TreeItem<VisitedRow>> createItems(
+    /// Unlike [TreeView#refresh], keeps the cells.
+    private void redrawCells() {
+        treeView.lookupAll(".tree-cell").forEach(cell -> ((ExplorationNodeCell) cell).redraw());
+    }
+
+    /// Gives a tree item a child for each outline, recursively. Unchanged leading children are
+    /// kept, so that a new step adds one cell instead of refilling all of them.
+    ///
+    /// A row that was shown before keeps its expanded or collapsed state. A new row starts
+    /// expanded, unless it groups the steps of one user command.
+    private void showChildren(
+            TreeItem<VisitedRow> parent,
             List<VisitedOutline> outlines,
             Map<VisitedRow, TreeItem<VisitedRow>> previousItemsByRow) {
-        var treeItems = new ArrayList<TreeItem<VisitedRow>>();
-        for (var outline : outlines) {
-            var treeItem = new TreeItem<>(outline.row());
-            var previousItem = previousItemsByRow.get(outline.row());
-            treeItem.setExpanded(
-                    previousItem == null
-                            ? !(outline.row() instanceof VisitedRow.CommandRow)
-                            : previousItem.isExpanded());
-            treeItem.getChildren().setAll(createItems(outline.children(), previousItemsByRow));
-            treeItemsByRow.put(outline.row(), treeItem);
-            treeItems.add(treeItem);
+        var children = parent.getChildren();
+        int keptCount = 0;
+        while (keptCount < Math.min(children.size(), outlines.size())
+                && children.get(keptCount).getValue().equals(outlines.get(keptCount).row())) {
+            keptCount++;
         }
-        return treeItems;
+        var newItems = new ArrayList<TreeItem<VisitedRow>>();
+        for (int i = 0; i < outlines.size(); i++) {
+            var row = outlines.get(i).row();
+            var item = i < keptCount ? children.get(i) : new TreeItem<>(row);
+            if (i >= keptCount) {
+                var previousItem = previousItemsByRow.get(row);
+                item.setExpanded(
+                        previousItem == null
+                                ? !(row instanceof VisitedRow.CommandRow)
+                                : previousItem.isExpanded());
+                newItems.add(item);
+            }
+            showChildren(item, outlines.get(i).children(), previousItemsByRow);
+            treeItemsByRow.put(row, item);
+        }
+        if (keptCount < children.size()) {
+            children.remove(keptCount, children.size());
+        }
+        children.addAll(newItems);
     }
 
     /// Returns a tree item that shows `node`, which may appear in several rows. Prefers the

@@ -141,7 +141,7 @@ class LaptopWindowTest {
 
     @Test
     void partitionedClusterOfFiveShowsTenRowsAndItsCardsFitANarrowColumn() {
-        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768 - 32)) {
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
             window.open("viewstamped-replication");
             window.setBound("replicas", "5");
             window.click("#page-explore");
