@@ -43,7 +43,7 @@ final class ExplorationNodeCell extends TreeCell<VisitedRow> {
         this.viewModel = viewModel;
         this.nodesOnPath = nodesOnPath;
         setPrefWidth(0);
-Buttons.showHelpOnHover(this);
+        Buttons.showHelpOnHover(this);
         addEventFilter(
                 MouseEvent.MOUSE_PRESSED,
                 event -> {
@@ -102,7 +102,10 @@ Buttons.showHelpOnHover(this);
                 nodes.stream().anyMatch(ExplorationNode::violatesClaim),
                 nodes.stream().anyMatch(node -> !node.firstReachedGoals().isEmpty()),
                 viewModel.inspection().comparedNodeProperty().get(),
-                viewModel.explorationTree().flatMap(it -> it.checkedTraceEndingIn(row.node())).map(it -> it.title()));
+                viewModel
+                        .explorationTree()
+                        .flatMap(it -> it.checkedTraceEndingIn(row.node()))
+                        .map(it -> it.title()));
     }
 
     private void showRow(VisitedRow row) {

@@ -7,6 +7,8 @@ import dev.ironwright.workbench.explore.tree.ExplorationNode;
 
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
+import javafx.application.ConditionalFeature;
+import javafx.application.Platform;
 import javafx.geometry.Point2D;
 import javafx.scene.control.Label;
 import javafx.util.Duration;
@@ -21,8 +23,9 @@ import java.util.stream.Collectors;
 final class PacketFlight {
     private static final Duration DURATION = Duration.millis(250);
 
-    /// Software rendering copies the whole window for each frame, so there are only a few.
-    private static final int FRAME_COUNT = 6;
+    /// Software rendering, which lacks 3D, copies the whole window for each frame.
+    private static final int FRAME_COUNT =
+            Platform.isSupported(ConditionalFeature.SCENE3D) ? 15 : 3;
 
     private static final int MAX_PACKETS = 6;
 
