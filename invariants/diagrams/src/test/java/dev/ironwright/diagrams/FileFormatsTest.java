@@ -11,12 +11,12 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.invariants.Checker;
-import dev.ironwright.reports.FileChecksum;
-import dev.ironwright.reports.itf.TraceNote;
-import dev.ironwright.reports.overview.TraceOverview;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.reports.FileChecksum;
+import dev.ironwright.reports.itf.TraceNote;
+import dev.ironwright.reports.overview.TraceOverview;
 
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.graphics.form.PDFormXObject;

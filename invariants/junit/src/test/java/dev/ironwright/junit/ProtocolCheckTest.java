@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Doubt;
-import dev.ironwright.reports.itf.ItfFile;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.EventuallyAlways;
 import dev.ironwright.protocols.StepConstraint;
+import dev.ironwright.reports.itf.ItfFile;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

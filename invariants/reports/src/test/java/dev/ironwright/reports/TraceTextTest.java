@@ -8,10 +8,10 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.Checker;
-import dev.ironwright.reports.text.AnsiStyle;
-import dev.ironwright.reports.text.TraceText;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.reports.text.AnsiStyle;
+import dev.ironwright.reports.text.TraceText;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.reports.advice.ReductionAdvice.Kind;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.reports.advice.ReductionAdvice.Kind;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -33,7 +33,8 @@ class ShippedCourseTest {
     void copiedCourseIncludesTheLabsAndTheirLinkedPages(@TempDir Path folder) throws IOException {
         course.copyTo(folder);
         assertEquals(100, CourseLab.read(folder.resolve("course/lock")).totalPoints());
-        for (var page : List.of("docs/language.md", "docs/images/window.png", "samples/README.md")) {
+        for (var page :
+                List.of("docs/language.md", "docs/images/window.png", "samples/README.md")) {
             assertEquals(-1, Files.mismatch(ROOT.resolve(page), folder.resolve(page)), page);
         }
     }
