@@ -1,10 +1,15 @@
 package dev.ironwright.workbench.explore;
 
+import com.google.common.base.Ascii;
+
+import dev.ironwright.explorer.Step;
 import dev.ironwright.reports.CallFormatter;
 import dev.ironwright.reports.TextFormat;
 import dev.ironwright.reports.TraceTree;
+import dev.ironwright.reports.ValueText;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.explore.steps.EnabledStep;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.run.ViolatedClaim;
@@ -12,7 +17,9 @@ import dev.ironwright.workbench.theme.Icons;
 
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
+import javafx.geometry.Side;
 import javafx.scene.Node;
+import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
 import javafx.scene.layout.HBox;
@@ -33,6 +40,8 @@ final class ExploreStatusView extends HBox {
 
     /// A text shorter than this is never truncated.
     private static final int MAX_UNTRUNCATED_LENGTH = 45;
+
+    private static final int MAX_MESSAGE_LENGTH = 80;
 
     private final ExploreViewModel viewModel;
     private final ExploreContext context;
@@ -91,9 +100,7 @@ final class ExploreStatusView extends HBox {
                         "standing-bad")
                 .or(this::runningWork)
                 .or(this::outdatedModel)
-                .or(() ->
-                        information(
-                                Feather.INFO, viewModel.playback().resultMessageProperty().get()))
+                .or(this::resultOfRun)
                 .or(() ->
                         wrapped(
                                 Feather.BOOK_OPEN,
@@ -116,6 +123,43 @@ final class ExploreStatusView extends HBox {
                     link("Cancel (Esc)", "cancel-run", playback::stop));
         }
         return Optional.empty();
+    }
+
+    private Optional<HBox> resultOfRun() {
+        var text = viewModel.playback().resultMessageProperty().get();
+        var steps = viewModel.playback().redeliveries();
+        if (steps.isEmpty()) {
+            return information(Feather.INFO, text);
+        }
+        int count = (int) steps.stream().map(EnabledStep::receivedPacket).distinct().count();
+        var link =
+                Buttons.linkButton(
+                        TextFormat.formatCount(count, "packet") + " could arrive again", () -> {});
+        link.setId("redeliver");
+        link.setOnAction(_ -> menuOf(steps).show(link, Side.TOP, 0, 0));
+        Buttons.setHelpText(link, "Choose a packet for the network to duplicate");
+        return information(Feather.INFO, text, link);
+    }
+
+    private ContextMenu menuOf(List<EnabledStep> redeliveries) {
+        var formatter = CallFormatter.of(viewModel.configuredModel().orElseThrow().instance());
+        var menu = new ContextMenu();
+        for (var step : redeliveries) {
+            var taken = (Step.Taken) step.transition().step();
+            var packet = taken.received().orElseThrow();
+            var text =
+                    "%s → %s: %s, received by %s"
+                            .formatted(
+                                    packet.source(),
+                                    packet.destination(),
+                                    Ascii.truncate(
+                                            ValueText.formatAsCall(packet.message()),
+                                            MAX_MESSAGE_LENGTH,
+                                            "…"),
+                                    formatter.formatCall(taken.action()));
+            menu.getItems().add(MenuItems.of(text, () -> viewModel.takeStep(step.transition())));
+        }
+        return menu;
     }
 
     /// This message stays until the user acts on it, so it includes the outcome of a save. That

@@ -5,6 +5,7 @@ import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.workbench.explore.hosts.ActionListViewModel;
 import dev.ironwright.workbench.explore.steps.AvailableSteps;
+import dev.ironwright.workbench.explore.steps.EnabledStep;
 import dev.ironwright.workbench.explore.steps.StepScheduler;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
@@ -30,10 +31,8 @@ import java.util.function.UnaryOperator;
 /// Takes steps for the user: one at a time while playing, or a whole run at once.
 public final class PlaybackViewModel {
     private static final String CANCELLED_MESSAGE = "The run was cancelled.";
-    private static final String QUIET_MESSAGE =
-            "The system is quiet. Fire a timeout or take an action to continue.";
-    private static final String REPEATING_MESSAGE =
-            "The run has ended, because the remaining automatic steps repeat earlier ones.";
+    private static final String QUIET_MESSAGE = "The system is quiet.";
+    private static final String REPEATING_MESSAGE = "The automatic steps run in a cycle.";
 
     private final ExploreViewModel exploreViewModel;
     private final BackgroundJob<Void> schedulerJob;
@@ -49,6 +48,8 @@ public final class PlaybackViewModel {
 
     /// The path that is being played, if playing stops at its end.
     private List<ExplorationNode> playedPath = List.of();
+
+    private List<EnabledStep> redeliveries = List.of();
 
     private boolean isRunningCommands;
 
@@ -90,6 +91,11 @@ public final class PlaybackViewModel {
     /// How the last run ended, if that is not evident; otherwise an empty string.
     ReadOnlyStringProperty resultMessageProperty() {
         return resultMessage.getReadOnlyProperty();
+    }
+
+    /// Returns the redeliveries that a run has left to the user, if it ended in the current state.
+    List<EnabledStep> redeliveries() {
+        return redeliveries;
     }
 
     /// Plays a path of the tree from its first state, and stops in its last.
@@ -148,12 +154,13 @@ public final class PlaybackViewModel {
                                 .updateInterventions(it -> it.withArrivedPackets(arrivedPackets));
                     }
                     addScheduledSteps(runResult, "Run until quiet", "", arrivedPackets);
-                    runResult
-                            .finalSteps()
-                            .ifPresent(it ->
-                                    resultMessage.set(
-                                            it.isQuiet() ? QUIET_MESSAGE : REPEATING_MESSAGE));
+                    runResult.finalSteps().ifPresent(this::reportEndOfRun);
                 });
+    }
+
+    private void reportEndOfRun(AvailableSteps finalSteps) {
+        redeliveries = finalSteps.redeliveries();
+        resultMessage.set(finalSteps.isQuiet() ? QUIET_MESSAGE : REPEATING_MESSAGE);
     }
 
     public void deliverAllPackets() {
@@ -341,6 +348,7 @@ public final class PlaybackViewModel {
         if (schedulerRunning.get()) {
             cancelRun();
         }
+        redeliveries = List.of();
         resultMessage.set(wasCancelled ? CANCELLED_MESSAGE : "");
         wasCancelled = false;
     }

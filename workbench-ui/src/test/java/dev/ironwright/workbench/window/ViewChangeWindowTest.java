@@ -31,6 +31,19 @@ class ViewChangeWindowTest {
             assertShows(window, "replica1", "LEADER", "view 1.1", "1: ✓");
             assertShows(window, "client0", "#1 answered", "#2 answered");
             assertTrue(Fx.call(() -> window.shows("#outside-bounds")));
+
+            // Playback duplicates no request, so each is executed in one slot.
+            assertFalse(Fx.call(() -> labelsOf(window, "replica1")).contains("2: ✓"));
+            assertTrue(window.text(".standing-told .label").startsWith("The system is quiet."));
+            assertTrue(window.text("#redeliver").endsWith("could arrive again"));
+            var quiet = current(window);
+            window.click("#redeliver");
+            window.until("the packets", () -> MenuBarWindowTest.shownMenu().isPresent());
+            Fx.awaitPulses(2);
+            var menu = Fx.call(() -> MenuBarWindowTest.shownMenu().orElseThrow());
+            MenuBarWindowTest.clickItem(menu, Fx.call(() -> menu.getItems().getFirst().getText()));
+            window.until("the duplicate", () -> current(window).depth() == quiet.depth() + 1);
+            assertFalse(Fx.call(() -> window.shows("#redeliver")));
         }
     }
 

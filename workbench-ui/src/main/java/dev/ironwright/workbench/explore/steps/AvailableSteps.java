@@ -83,9 +83,20 @@ public final class AvailableSteps {
         return enabledSteps.stream().filter(it -> it.changesState(position.state()));
     }
 
-    /// Returns true if no automatic step, such as a delivery, changes the state.
+    /// Returns the steps that change the state without a duplicate of a packet. Duplication is a
+    /// fault of the network, so only the user chooses it.
+    Stream<EnabledStep> stepsWithoutDuplicates() {
+        return stateChangingSteps().filter(it -> !position.isRedelivery(it));
+    }
+
+    /// Returns the steps that change the state by receiving a packet again.
+    public List<EnabledStep> redeliveries() {
+        return stateChangingSteps().filter(position::isRedelivery).toList();
+    }
+
+    /// Returns true if no automatic step changes the state, other than a redelivery.
     public boolean isQuiet() {
-        return stateChangingSteps().noneMatch(it -> it.trigger() == Trigger.AUTOMATIC);
+        return stepsWithoutDuplicates().noneMatch(it -> it.trigger() == Trigger.AUTOMATIC);
     }
 
     /// Returns the actions that the user withholds, followed by those that the model disables.
@@ -103,12 +114,13 @@ public final class AvailableSteps {
     }
 
     /// Returns the packets in flight, oldest first. A duplicating network retains every packet, so
-    /// older ones are omitted unless a step that has not been taken yet acts on them.
+    /// older ones are omitted unless an action that has not received them yet acts on them.
     public List<PendingPacket> packetsInFlight() {
-        var stateChangingSteps = stateChangingSteps().toList();
+        var stateChangingSteps = stepsWithoutDuplicates().toList();
         var blockedSteps =
                 blockReasonByStep.keySet().stream()
-                        .filter(it -> it.changesState(position.state()))
+                        .filter(it ->
+                                it.changesState(position.state()) && !position.isRedelivery(it))
                         .toList();
         var packets = packetsNeededAgain(stateChangingSteps, blockedSteps);
         packets.addAll(position.unreceivedPackets());
@@ -156,7 +168,6 @@ public final class AvailableSteps {
         var packets = new LinkedHashSet<Packet<?>>();
         var faults = position.interventions();
         Stream.concat(offered.stream(), blocked.stream())
-                .filter(it -> !position.deliveries().contains(it.transition().step()))
                 .forEach(it -> it.receivedPacket().ifPresent(packets::add));
         Predicate<Packet<?>> hasArrived = it -> faults.blockReason(it).isEmpty();
         for (var step : offered) {

@@ -1,6 +1,5 @@
 package dev.ironwright.workbench.explore.steps;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
 
 import dev.ironwright.explorer.GlobalState;
@@ -10,8 +9,11 @@ import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.reports.intervention.ManualExecution;
 import dev.ironwright.reports.intervention.UserInterventions;
 
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -23,7 +25,7 @@ import java.util.stream.Collectors;
 ///     oldest first
 /// @param lastSentPackets the packets that the last step sent
 /// @param settledPackets the packets that were refused or unused before a fault cut their route
-/// @param deliveries the steps so far that have received a packet individually
+/// @param receipts the actions that have received each packet since it was last sent
 public record ExplorationPosition(
         GlobalState state,
         boolean outOfBounds,
@@ -32,7 +34,17 @@ public record ExplorationPosition(
         List<Packet<?>> unreceivedPackets,
         List<Packet<?>> lastSentPackets,
         Set<Packet<?>> settledPackets,
-        List<Step> deliveries) {
+        Set<Receipt> receipts) {
+
+    /// A packet, and an action that has received it individually rather than in an inbox. The
+    /// action's parameters are omitted, because a later clock does not make a packet new.
+    public record Receipt(Packet<?> packet, Class<?> action) {
+        static Optional<Receipt> of(EnabledStep step) {
+            return step.transition().step() instanceof Step.Taken taken
+                    ? taken.received().map(it -> new Receipt(it, taken.action().getClass()))
+                    : Optional.empty();
+        }
+    }
 
     /// Returns the position at the end of an execution.
     public static ExplorationPosition atEndOf(
@@ -48,7 +60,7 @@ public record ExplorationPosition(
                                 initialPackets,
                                 initialPackets,
                                 Set.of(),
-                                List.of())
+                                Set.of())
                         .withFaultsOf(execution, 0);
         for (int i = 1; i < trace.length(); i++) {
             var step = new EnabledStep(trace.transitions().get(i - 1), outOfBounds);
@@ -77,7 +89,15 @@ public record ExplorationPosition(
                 unreceivedPackets,
                 lastSentPackets,
                 settled,
-                deliveries);
+                receipts);
+    }
+
+    /// Returns true if the step's action has already received its packet, so that the network
+    /// must duplicate the packet.
+    boolean isRedelivery(EnabledStep step) {
+        return Receipt.of(step)
+                .filter(it -> receipts.contains(it) && !unreceivedPackets.contains(it.packet()))
+                .isPresent();
     }
 
     ExplorationPosition afterStep(EnabledStep enabledStep, Instance instance) {
@@ -93,6 +113,9 @@ public record ExplorationPosition(
                                     || interventions.blockReason(packet).isEmpty()));
             remainingPackets.addAll(enabledStep.sentPackets());
         }
+        var nextReceipts = new HashSet<>(receipts);
+        Receipt.of(enabledStep).ifPresent(nextReceipts::add);
+        nextReceipts.removeIf(it -> enabledStep.sentPackets().contains(it.packet()));
         return new ExplorationPosition(
                 nextState,
                 enabledStep.outOfBounds(),
@@ -102,11 +125,6 @@ public record ExplorationPosition(
                 enabledStep.sentPackets(),
                 Sets.difference(settledPackets, Set.copyOf(enabledStep.sentPackets()))
                         .immutableCopy(),
-                enabledStep.receivedPacket().isEmpty()
-                        ? deliveries
-                        : ImmutableList.<Step>builder()
-                                .addAll(deliveries)
-                                .add(enabledStep.transition().step())
-                                .build());
+                Collections.unmodifiableSet(nextReceipts));
     }
 }

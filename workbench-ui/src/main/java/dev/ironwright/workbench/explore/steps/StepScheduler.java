@@ -1,7 +1,6 @@
 package dev.ironwright.workbench.explore.steps;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.explorer.Step;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Trigger;
@@ -12,7 +11,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -64,16 +62,10 @@ public interface StepScheduler {
         return new RunResult(takenSteps, Optional.of(availableSteps));
     }
 
-    /// Takes the automatic steps: first the hosts' own, then deliveries in the order of sending,
-    /// then duplicates that have an effect. It never returns to an earlier state, except to repeat
-    /// a dropped packet by a periodic action.
+    /// Takes the automatic steps: first the hosts' own, then deliveries in the order of sending. It
+    /// never duplicates a packet. It never returns to an earlier state, except to repeat a dropped
+    /// packet by a periodic action.
     static StepScheduler untilQuiescent() {
-        return untilQuiescent(new HashSet<>());
-    }
-
-    /// @param duplicates the duplicate deliveries so far. Each is taken once, because some have an
-    ///     effect every time.
-    private static StepScheduler untilQuiescent(Set<Step> duplicates) {
         var visitedStates = new HashSet<Object>();
         Predicate<EnabledStep> isDue =
                 it ->
@@ -90,30 +82,19 @@ public interface StepScheduler {
                                     .flatMap(it -> it.deliverySteps().stream()))
                     .filter(isDue)
                     .findFirst()
-                    .or(() -> availableSteps.retransmissions().findFirst())
-                    .or(() -> {
-                        var duplicate =
-                                availableSteps
-                                        .stateChangingSteps()
-                                        .filter(isDue)
-                                        .filter(it -> !duplicates.contains(it.transition().step()))
-                                        .findFirst();
-                        duplicate.ifPresent(it -> duplicates.add(it.transition().step()));
-                        return duplicate;
-                    });
+                    .or(() -> availableSteps.retransmissions().findFirst());
         };
     }
 
     /// Like [#untilQuiescent], but follows cycles, and takes random steps if the model has no
     /// automatic action.
     static StepScheduler forPlayback(RandomGenerator random) {
-        var duplicates = new HashSet<Step>();
         return availableSteps -> {
             if (availableSteps.instance().model().actions().stream()
                     .anyMatch(it -> Trigger.of(it.record()) == Trigger.AUTOMATIC)) {
-                return untilQuiescent(duplicates).chooseNextStep(availableSteps);
+                return untilQuiescent().chooseNextStep(availableSteps);
             }
-            var candidateSteps = availableSteps.stateChangingSteps().toList();
+            var candidateSteps = availableSteps.stepsWithoutDuplicates().toList();
             return candidateSteps.isEmpty()
                     ? Optional.empty()
                     : Optional.of(candidateSteps.get(random.nextInt(candidateSteps.size())));

@@ -44,6 +44,9 @@ class RandomExplorationsTest {
     private List<Question> questions;
     private Random random;
 
+    /// The steps so far. The test derives duplicates from them, independently of the position.
+    private final List<EnabledStep> history = new ArrayList<>();
+
     static Stream<String> samples() {
         return BackendServices.production().protocolCatalog().protocols().stream()
                 .map(it -> it.name());
@@ -86,11 +89,12 @@ class RandomExplorationsTest {
                                 packets,
                                 packets,
                                 Set.of(),
-                                List.of()));
+                                Set.of()));
         for (int round = 0; round < rounds; round++) {
             for (int i = 0; i < 3 && !steps.enabledSteps().isEmpty(); i++) {
                 steps =
-                        steps.afterStep(
+                        take(
+                                steps,
                                 pick(
                                         steps.stateChangingSteps().findAny().isPresent()
                                                 ? steps.stateChangingSteps().toList()
@@ -102,6 +106,27 @@ class RandomExplorationsTest {
             }
             steps = runUntilQuiet(withRandomFault(steps));
         }
+    }
+
+    private AvailableSteps take(AvailableSteps steps, EnabledStep step) {
+        history.add(step);
+        return steps.afterStep(step);
+    }
+
+    /// Returns true if the step's action has received its packet since the packet was last sent.
+    private boolean isDuplicate(AvailableSteps steps, EnabledStep step) {
+        var packet = step.receivedPacket();
+        return packet.isPresent()
+                && !steps.instance().setup().network().consumes()
+                && history.reversed().stream()
+                        .takeWhile(it -> !it.sentPackets().contains(packet.get()))
+                        .anyMatch(it ->
+                                it.receivedPacket().equals(packet)
+                                        && actionOf(it) == actionOf(step));
+    }
+
+    private static Class<?> actionOf(EnabledStep step) {
+        return ((Step.Taken) step.transition().step()).action().getClass();
     }
 
     private <T> T pick(List<T> choices) {
@@ -137,19 +162,22 @@ class RandomExplorationsTest {
                         at.unreceivedPackets(),
                         at.lastSentPackets(),
                         Set.of(),
-                        at.deliveries()));
+                        at.receipts()));
     }
 
-    /// A delivery that has an effect, and is not a repetition, is on a host's card.
-    private static void assertDeliveriesAreShown(AvailableSteps steps) {
+    /// A delivery that has an effect is either on a host's card or offered as a duplicate.
+    private void assertDeliveriesAreShown(AvailableSteps steps) {
         var shown =
                 steps.packetsInFlight().stream()
                         .flatMap(it -> it.deliverySteps().stream())
                         .toList();
+        var redeliveries = steps.redeliveries();
         steps.stateChangingSteps()
                 .filter(it -> it.receivedPacket().isPresent())
-                .filter(it -> !steps.position().deliveries().contains(it.transition().step()))
-                .forEach(it -> assertTrue(shown.contains(it), it::toString));
+                .forEach(it -> {
+                    assertEquals(!isDuplicate(steps, it), shown.contains(it), it::toString);
+                    assertEquals(isDuplicate(steps, it), redeliveries.contains(it), it::toString);
+                });
     }
 
     private AvailableSteps runUntilQuiet(AvailableSteps start) {
@@ -164,7 +192,8 @@ class RandomExplorationsTest {
                 break;
             }
             assertRespectsFaults(steps, next.get());
-            steps = steps.afterStep(next.get());
+            assertFalse(isDuplicate(steps, next.get()), next.get()::toString);
+            steps = take(steps, next.get());
             assertDeliveriesAreShown(steps);
         }
         return steps;
@@ -185,12 +214,15 @@ class RandomExplorationsTest {
             if (step.trigger() == Trigger.AUTOMATIC
                     && step.changesState(at.state())
                     && !mayBeWithheld) {
-                assertFalse(steps.isQuiet(), step::toString);
-                assertTrue(
-                        at.deliveries().contains(step.transition().step())
-                                || visited.contains(
-                                        EnabledStep.observableStateKey(step.transition().after())),
-                        step::toString);
+                if (isDuplicate(steps, step)) {
+                    assertTrue(steps.redeliveries().contains(step), step::toString);
+                } else {
+                    assertFalse(steps.isQuiet(), step::toString);
+                    assertTrue(
+                            visited.contains(
+                                    EnabledStep.observableStateKey(step.transition().after())),
+                            step::toString);
+                }
             }
         }
     }
