@@ -46,6 +46,7 @@ final class AskBar extends HBox {
         links.setMinWidth(USE_PREF_SIZE);
         getChildren().addAll(prompt, field, keepsFaults, answerLabel, links);
         viewModel.statusProperty().subscribe(this::showStatus);
+        var isShownInPresentation = viewModel.shownInPresentationProperty();
         Runnable updateVisibility =
                 () -> {
                     Panes.setShown(keepsFaults, viewModel.hasFaults());
@@ -53,7 +54,8 @@ final class AskBar extends HBox {
                             this,
                             explore.explorationTree().isPresent()
                                     && !explore.isSearchDisabled()
-                                    && !explore.presentationModeProperty().get());
+                                    && (!explore.presentationModeProperty().get()
+                                            || isShownInPresentation.get()));
                 };
         List.<ObservableValue<?>>of(
                         explore.positionChangeCountProperty(),
@@ -61,6 +63,19 @@ final class AskBar extends HBox {
                         explore.bugHuntModeProperty(),
                         explore.scenario().questions().openedScenarioProperty())
                 .forEach(it -> it.subscribe(_ -> updateVisibility.run()));
+        explore.presentationModeProperty().subscribe(() -> isShownInPresentation.set(false));
+        isShownInPresentation.subscribe((_, isShown) -> {
+            if (!isShown && isFocusWithin()) {
+                // The keys of the presentation need the focus on the page.
+                getParent().requestFocus();
+            }
+            updateVisibility.run();
+            if (isShown) {
+                field.focusField();
+            } else {
+                viewModel.cancel();
+            }
+        });
     }
 
     private void showStatus(Status status) {

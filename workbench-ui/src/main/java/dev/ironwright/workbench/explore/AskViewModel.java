@@ -63,6 +63,7 @@ public final class AskViewModel {
     record Choice(String question, String detail) {}
 
     private final ExploreViewModel explore;
+    private final BooleanProperty isShownInPresentation = new SimpleBooleanProperty();
     private final BackgroundJob<Progress.Snapshot> searchJob;
     private final StringProperty text = new SimpleStringProperty("");
     private final BooleanProperty keepsFaults = new SimpleBooleanProperty(true);
@@ -136,6 +137,11 @@ public final class AskViewModel {
             questions = Optional.of(new Questions(model.loadedModel(), model.instance()));
         }
         return questions.get();
+    }
+
+    /// True while the presenter shows the field, which a presentation otherwise hides.
+    public BooleanProperty shownInPresentationProperty() {
+        return isShownInPresentation;
     }
 
     /// Asks the question in the field, in place of any running search.

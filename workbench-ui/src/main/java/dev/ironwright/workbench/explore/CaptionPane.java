@@ -8,6 +8,7 @@ import dev.ironwright.workbench.explore.scenario.AnswerInput;
 import dev.ironwright.workbench.explore.scenario.ScenarioQuiz;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 
+import javafx.application.Platform;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Button;
@@ -34,6 +35,12 @@ final class CaptionPane extends VBox {
     /// A longer note would take more than two lines in the large font of a presentation.
     private static final int MAX_LARGE_LENGTH = 150;
 
+    /// The width that the status must leave to a caption on the same line.
+    private static final double MIN_CAPTION_WIDTH = 440;
+
+    /// Below this width, the status has a line of its own.
+    private static final double MIN_SHARED_LINE_WIDTH = 1100;
+
     private final ExploreViewModel explore;
     private final PresentationViewModel presentation;
     private final ScenarioQuiz quiz;
@@ -57,11 +64,10 @@ final class CaptionPane extends VBox {
         getStyleClass().add("caption-pane");
         detourBar = new DetourBar(explore);
 
-        noteLabel.setMinWidth(0);
         noteLabel.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);
         HBox.setHgrow(noteLabel, Priority.ALWAYS);
         noteRow.getChildren().setAll(noteLabel, detourBar);
-        noteRow.setMinHeight(USE_PREF_SIZE);
+        noteRow.setMinSize(0, USE_PREF_SIZE);
         noteRow.getStyleClass().add("standing-note");
         var revealButton = new Button("Reveal");
         revealButton.setId("reveal-answer");
@@ -86,6 +92,13 @@ final class CaptionPane extends VBox {
                         explore.scenario().descriptionProperty(),
                         quiz.openedScenarioProperty())
                 .forEach(it -> it.subscribe(_ -> showCaption()));
+        Buttons.showHelpOnHover(noteLabel);
+        explore.traceViewModel().stepRowsProperty().subscribe(this::updateHelp);
+        explore.traceViewModel().selectedStateIndexProperty().subscribe(this::updateHelp);
+        // The width changes during a layout pass, which must not move nodes.
+        widthProperty()
+                .map(_ -> isWide())
+                .subscribe((_, _) -> Platform.runLater(this::showCaption));
     }
 
     private void showCaption() {
@@ -101,13 +114,32 @@ final class CaptionPane extends VBox {
         noteLabel.setPrefWidth(isCompact ? 0 : USE_COMPUTED_SIZE);
         noteLabel.pseudoClassStateChanged(
                 SMALL, text.isEmpty() || text.length() > MAX_LARGE_LENGTH);
-        Buttons.setHelpText(noteLabel, noteLabel.getText());
+        updateHelp();
         noteRow.pseudoClassStateChanged(COMPACT, isCompact);
         noteRow.pseudoClassStateChanged(DETOUR, presentation.isOnDetour());
-        placeStatus(isCompact ? noteRow : this, isCompact ? 1 : isPresenting ? 0 : 3);
+        boolean sharesLine = isCompact && isWide();
+        noteLabel.setMinWidth(sharesLine ? MIN_CAPTION_WIDTH : 0);
+        placeStatus(sharesLine ? noteRow : this, sharesLine ? 1 : isPresenting ? 0 : 3);
         detourBar.update();
         boolean isAsking = presentation.slideProperty().get().askedQuestion().isPresent();
         Panes.setShown(noteRow, !isAsking && explore.explorationTree().isPresent() || isCompact);
+    }
+
+    /// Adds the step's action and complete messages, which a caption abbreviates.
+    private void updateHelp() {
+        var trace = explore.traceViewModel();
+        var rows = trace.stepRowsProperty().get();
+        int index = trace.selectedStateIndexProperty().get();
+        var help = new StringJoiner("\n").add(noteLabel.getText());
+        if (index > 0 && index < rows.size()) {
+            help.add("").add(rows.get(index).title()).add(rows.get(index).messageDetail());
+        }
+        noteLabel.setAccessibleHelp(help.toString().strip());
+    }
+
+    private boolean isWide() {
+        // The width is zero before the first layout.
+        return getWidth() == 0 || getWidth() >= MIN_SHARED_LINE_WIDTH;
     }
 
     private void placeStatus(Pane parent, int index) {

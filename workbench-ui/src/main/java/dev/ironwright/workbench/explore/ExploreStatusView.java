@@ -42,6 +42,7 @@ final class ExploreStatusView extends HBox {
     private static final int MAX_UNTRUNCATED_LENGTH = 45;
 
     private static final int MAX_MESSAGE_LENGTH = 80;
+    private static final double ICON_WIDTH = 16;
 
     private final ExploreViewModel viewModel;
     private final ExploreContext context;
@@ -136,8 +137,9 @@ final class ExploreStatusView extends HBox {
                 Buttons.linkButton(
                         TextFormat.formatCount(count, "packet") + " could arrive again", () -> {});
         link.setId("redeliver");
+        link.setMinWidth(0);
         link.setOnAction(_ -> menuOf(steps).show(link, Side.TOP, 0, 0));
-        Buttons.setHelpText(link, "Choose a packet for the network to duplicate");
+        Buttons.setHelpText(link, link.getText() + ". Click to deliver a duplicate.");
         return information(Feather.INFO, text, link);
     }
 
@@ -238,27 +240,26 @@ final class ExploreStatusView extends HBox {
     }
 
     private Optional<HBox> goals(ExplorationNode node) {
-        return Optional.of(node.goalsReachedByLastCommand())
-                .filter(goals -> !goals.isEmpty() && !isPresenting())
-                .map(goals ->
-                        part(
-                                Feather.FLAG,
-                                label("Goals reached: " + String.join(", ", goals)),
-                                "standing-good"));
+        var goals = node.goalsReachedByLastCommand();
+        if (goals.isEmpty() || isPresenting()) {
+            return Optional.empty();
+        }
+        var names = String.join(", ", goals);
+        var text = goals.size() == 1 ? "Goal " + names : goals.size() + " goals";
+        return Optional.of(chip(Feather.FLAG, text, "Goals reached: " + names, "standing-good"));
     }
 
     private static HBox noViolation(ExplorationNode node) {
         var results = node.claimResults();
-        var text =
-                results.map(it ->
-                                "No claim is violated here."
-                                        + (it.isFinalState()
-                                                ? " The model may stop in this state."
-                                                : ""))
-                        .orElse("Checking claims…");
-        return part(
-                results.isPresent() ? Feather.CHECK : Feather.MORE_HORIZONTAL,
-                label(text),
+        if (results.isEmpty()) {
+            return part(Feather.MORE_HORIZONTAL, label("Checking claims…"), "standing-calm");
+        }
+        boolean isFinal = results.get().isFinalState();
+        return chip(
+                Feather.CHECK,
+                isFinal ? "No violation, may stop" : "No violation",
+                "No claim is violated here."
+                        + (isFinal ? " The model may stop in this state." : ""),
                 "standing-calm");
     }
 
@@ -271,13 +272,30 @@ final class ExploreStatusView extends HBox {
                                         .isPresent())
                 .findFirst()
                 .map(node -> {
-                    var label =
-                            label(
-                                    "Outside the checked bounds since state "
-                                            + TraceTree.displayNumber(node.depth()));
-                    label.setId("outside-bounds");
-                    return part(Feather.EXTERNAL_LINK, label, "standing-calm");
+                    var help =
+                            "This run has been outside the checked bounds since state %s."
+                                    .formatted(TraceTree.displayNumber(node.depth()));
+                    var chip =
+                            chip(
+                                    Feather.EXTERNAL_LINK,
+                                    "Outside the bounds",
+                                    help,
+                                    "standing-calm");
+                    chip.setId("outside-bounds");
+                    return chip;
                 });
+    }
+
+    /// Returns a short fact with a tooltip. It shrinks to its icon if the line is full.
+    private static HBox chip(Feather icon, String text, String help, String styleClass) {
+        var label = new Label(text, Icons.of(icon));
+        label.setGraphicTextGap(8);
+        label.setMinWidth(ICON_WIDTH);
+        Buttons.setHelpText(label, help);
+        var chip = new HBox(label);
+        chip.setAlignment(Pos.CENTER_LEFT);
+        chip.getStyleClass().addAll("standing-line", styleClass);
+        return chip;
     }
 
     private static Optional<HBox> information(Feather icon, String text, Node... links) {

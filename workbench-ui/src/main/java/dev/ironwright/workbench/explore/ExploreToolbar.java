@@ -28,6 +28,9 @@ final class ExploreToolbar extends HBox {
     /// A fixed width keeps the buttons in place while the state number grows.
     private static final double POSITION_LABEL_WIDTH = 112;
 
+    /// Below this width, the playback speed is omitted.
+    private static final double MIN_FULL_LAYOUT_WIDTH = 900;
+
     private final ExploreViewModel viewModel;
     private final Label positionLabel = new Label();
     private final MenuButton initialStateMenu = new MenuButton("Initial state");
@@ -65,6 +68,11 @@ final class ExploreToolbar extends HBox {
                         "Last state (End)",
                         branches::goToLastState);
         returnLink = createReturnLink();
+        var isWide = widthProperty().greaterThanOrEqualTo(MIN_FULL_LAYOUT_WIDTH);
+        // In a narrow presentation, its own buttons need the room of the menu.
+        var showsMenu = isWide.or(viewModel.presentationModeProperty().not());
+        explorationMenu.visibleProperty().bind(showsMenu);
+        explorationMenu.managedProperty().bind(showsMenu);
         var inspection = viewModel.inspection();
         getChildren()
                 .addAll(
@@ -74,11 +82,12 @@ final class ExploreToolbar extends HBox {
                         forwardButton,
                         lastButton,
                         positionLabel,
-                        new PlaybackBar(viewModel.playback()),
+                        new PlaybackBar(viewModel.playback(), isWide),
                         createNetworkButton(),
                         initialStateMenu,
                         Panes.spacer(),
                         returnLink,
+                        createAskButton(),
                         moreMenu,
                         columnButton(
                                 "Tabs",
@@ -145,6 +154,21 @@ final class ExploreToolbar extends HBox {
         button.setOnAction(_ -> viewModel.network().toggleEditor());
         Buttons.setHelpText(
                 button, Shortcut.EDIT_NETWORK.label("Partition the hosts or cut a link"));
+        return button;
+    }
+
+    private ToggleButton createAskButton() {
+        var button = new ToggleButton("Ask");
+        button.setId("show-ask");
+        button.getStyleClass().addAll(Styles.FLAT, "heading", "diagram-choice");
+        button.setMinWidth(USE_PREF_SIZE);
+        button.selectedProperty().bindBidirectional(viewModel.ask().shownInPresentationProperty());
+        Buttons.setHelpText(button, "Ask what can happen after this state");
+        var isPresenting = viewModel.presentationModeProperty();
+        Runnable update =
+                () -> Panes.setShown(button, isPresenting.get() && !viewModel.isSearchDisabled());
+        isPresenting.subscribe(_ -> update.run());
+        viewModel.bugHuntModeProperty().subscribe(update);
         return button;
     }
 

@@ -3,12 +3,14 @@ package dev.ironwright.workbench.explore;
 import atlantafx.base.theme.Styles;
 
 import dev.ironwright.workbench.controls.Buttons;
+import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.platform.Shortcut;
 import dev.ironwright.workbench.theme.Icons;
 
 import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
@@ -22,7 +24,7 @@ import org.kordamp.ikonli.feather.Feather;
 /// The controls that take steps automatically: play and pause, speed, "Deliver all" and "Run
 /// until quiet".
 final class PlaybackBar extends HBox {
-    PlaybackBar(PlaybackViewModel viewModel) {
+    PlaybackBar(PlaybackViewModel viewModel, ObservableValue<Boolean> showsSpeed) {
         super(4);
         setAlignment(Pos.CENTER_LEFT);
         setMinWidth(USE_PREF_SIZE);
@@ -37,6 +39,7 @@ final class PlaybackBar extends HBox {
         var speedSlider = new Slider(-1, 4, 1);
         speedSlider.setId("play-speed");
         speedSlider.setPrefWidth(70);
+        showsSpeed.subscribe(isShown -> Panes.setShown(speedSlider, isShown));
         speedSlider.setBlockIncrement(1);
         speedSlider.getStyleClass().add(Styles.SMALL);
         speedSlider.setAccessibleText("Playback speed");

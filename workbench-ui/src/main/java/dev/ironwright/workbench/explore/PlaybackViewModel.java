@@ -63,9 +63,11 @@ public final class PlaybackViewModel {
                 .subscribe((_, _) -> runPendingCommands());
         this.exploreViewModel = exploreViewModel;
         schedulerJob = new BackgroundJob<>(threads);
-        isPlaying.subscribe((_, _) -> {
+        isPlaying.subscribe((_, isOn) -> {
             playScheduler = StepScheduler.forPlayback(random.split());
-            playedPath = List.of();
+            if (!isOn) {
+                playedPath = List.of();
+            }
         });
         // The status line shows one message, so a newer one replaces that of the last run.
         exploreViewModel
@@ -105,8 +107,13 @@ public final class PlaybackViewModel {
         tree.moveTo(path.getLast());
         tree.moveTo(path.getFirst());
         exploreViewModel.onPositionChanged();
-        isPlaying.set(true);
         playedPath = path;
+        isPlaying.set(true);
+    }
+
+    /// Returns true if playback follows a given path, and so chooses no steps of its own.
+    boolean followsPath() {
+        return !playedPath.isEmpty();
     }
 
     /// Takes one step: along the path ahead if there is one, and otherwise an automatic one.

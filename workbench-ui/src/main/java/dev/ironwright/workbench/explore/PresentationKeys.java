@@ -31,7 +31,8 @@ record PresentationKeys(PresentationViewModel presentation, Runnable showVariant
 
     /// Returns true if the focused control needs this key, so that it must not act as a
     /// presentation shortcut. Buttons need Space. A text field needs letters. It needs Left,
-    /// Right, Home and Space, unless it is empty or all its text is selected.
+    /// Right, Home and Space, unless it is empty or all its text is selected. The field for
+    /// questions needs Up and Down for its list.
     private static boolean isNeededByTarget(KeyEvent event) {
         return switch (event.getTarget()) {
             case TextInputControl field ->
@@ -39,6 +40,7 @@ record PresentationKeys(PresentationViewModel presentation, Runnable showVariant
                         case LEFT, RIGHT, HOME, SPACE ->
                                 field.getSelection().getLength() < field.getLength();
                         case W -> true;
+                        case UP, DOWN -> field.getParent() instanceof QuestionField;
                         default -> false;
                     };
             case ButtonBase _ -> event.getCode() == KeyCode.SPACE;

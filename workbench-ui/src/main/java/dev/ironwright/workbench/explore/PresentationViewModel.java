@@ -91,6 +91,7 @@ public final class PresentationViewModel {
     private void playUpToQuestion() {
         var playback = exploreViewModel.playback();
         if (playback.playingProperty().get()
+                && !playback.followsPath()
                 && isOnLecture()
                 && quiz.currentQuestion().isPresent()) {
             quiz.unlockLeadingSteps();

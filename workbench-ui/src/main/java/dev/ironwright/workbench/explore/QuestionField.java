@@ -68,6 +68,10 @@ final class QuestionField extends StackPane {
         getChildren().addAll(field, listButton);
     }
 
+    void focusField() {
+        field.requestFocus();
+    }
+
     private void showChoices(String filter) {
         list.getItems().setAll(viewModel.choices(filter));
         list.getSelectionModel().clearSelection();

@@ -221,7 +221,7 @@ public final class ScenarioViewModel {
                 failure -> statusMessage.set(String.valueOf(failure.getMessage())));
     }
 
-    /// Extends the equivalent command after a shortest-path search from the initial state.
+    /// Extends the equivalent command after a question about the initial state.
     ///
     /// @param searchOption the search's command-line option, such as `--goal NAME`
     void appendSearchOption(String searchOption) {

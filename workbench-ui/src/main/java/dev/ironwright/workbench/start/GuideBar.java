@@ -16,7 +16,8 @@ import javafx.scene.text.TextFlow;
 
 /// Shows the current instruction of a guide below the page.
 public final class GuideBar extends HBox {
-    private static final double MIN_INSTRUCTION_WIDTH = 480;
+    private static final double INSTRUCTION_WIDTH = 480;
+    private static final double MAX_INSTRUCTION_SHARE = 0.38;
 
     private final Label position = new Label();
     private final TextFlow instruction = new TextFlow();
@@ -36,7 +37,10 @@ public final class GuideBar extends HBox {
         var width =
                 Bindings.when(Bindings.isEmpty(statusSlot.getChildren()))
                         .then(USE_COMPUTED_SIZE)
-                        .otherwise(MIN_INSTRUCTION_WIDTH);
+                        .otherwise(
+                                Bindings.min(
+                                        INSTRUCTION_WIDTH,
+                                        widthProperty().multiply(MAX_INSTRUCTION_SHARE)));
         instruction.prefWidthProperty().bind(width);
         instruction.minWidthProperty().bind(width);
         statusSlot.setMinWidth(0);

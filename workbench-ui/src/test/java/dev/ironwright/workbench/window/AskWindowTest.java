@@ -5,6 +5,8 @@ import static dev.ironwright.workbench.window.ExploreWindowTest.explore;
 import static dev.ironwright.workbench.window.ExploreWindowTest.settle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.protocols.HostId;
@@ -65,6 +67,40 @@ class AskWindowTest {
             window.until(
                     "the goal",
                     () -> current(window).firstReachedGoals().contains("EntryIsOverwritten"));
+        }
+    }
+
+    @Test
+    void lecturerAsksAQuestionAndReturnsToTheLecture() {
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
+            Fx.run(() -> window.model().open("../course/paxos/two-ballots.scenario"));
+            window.until("the scenario", () -> window.shows(".host-card"));
+            window.press(KeyCode.SHIFT, KeyCode.F11);
+            // The next slide is a question, which must not stop the answer from playing.
+            for (int depth = 1; depth <= 5; depth++) {
+                window.press(KeyCode.PAGE_DOWN);
+                settle(window);
+            }
+            var origin = current(window);
+            assertFalse(Fx.call(() -> window.shows("#question")));
+
+            window.click("#show-ask");
+            assertTrue(Fx.call(() -> window.node("#question").isFocused()));
+            window.typeInto("#question", "acceptor2.promised == 2");
+            window.press(KeyCode.ENTER);
+            window.until("an answer", () -> window.shows("#play-answer"));
+            window.click("#play-answer");
+            window.until("the detour", () -> window.shows("#end-detour"));
+            window.await(
+                    window.model().explore().playback().playingProperty(), Boolean.FALSE::equals);
+            settle(window);
+            window.screenshot("ask-presenting");
+
+            window.click("#show-ask");
+            assertFalse(Fx.call(() -> window.shows("#question")));
+            assertTrue(Fx.call(window.model().explore().presentationModeProperty()::get));
+            window.press(KeyCode.PAGE_DOWN);
+            assertSame(origin, current(window));
         }
     }
 

@@ -53,7 +53,7 @@ class StripWindowTest {
             click(window, RUN);
             int lastIndex = current(window).depth();
             LaptopScreen.capture(window, "strip");
-            assertTrue(lastIndex > 150, () -> lastIndex + " steps");
+            assertTrue(lastIndex > 150 && lastIndex < 200, () -> lastIndex + " steps");
             assertShows(window, "replica1", "LEADER", "0: ✓", "1: ✓");
             assertShowsFailover(window);
             assertTrue(Fx.call(() -> strip(window).getHeight()) <= 85);
@@ -73,10 +73,17 @@ class StripWindowTest {
             settle(window);
             assertEquals(lastIndex, current(window).depth());
 
+            click(window, RUN);
             Fx.run(() -> ((Stage) strip(window).getScene().getWindow()).setWidth(800));
             window.until("a narrow window", () -> strip(window).getScene().getWidth() <= 800);
             Fx.awaitPulses(5);
             window.screenshot("strip-narrow");
+            for (var selector : List.of(".toolbar", "#show-code", ".slide-note", ".standing")) {
+                var node = Fx.call(() -> window.node(selector));
+                var bounds = Fx.call(() -> node.localToScene(node.getLayoutBounds()));
+                assertTrue(
+                        bounds.getMinX() >= 0 && bounds.getMaxX() <= 800, selector + " " + bounds);
+            }
             assertShowsFailover(window);
         }
     }
