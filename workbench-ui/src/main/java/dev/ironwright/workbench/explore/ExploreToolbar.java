@@ -7,6 +7,7 @@ import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.platform.Shortcut;
 
+import javafx.beans.binding.BooleanBinding;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
@@ -69,11 +70,7 @@ final class ExploreToolbar extends HBox {
                         branches::goToLastState);
         returnLink = createReturnLink();
         var isWide = widthProperty().greaterThanOrEqualTo(MIN_FULL_LAYOUT_WIDTH);
-        // In a narrow presentation, its own buttons need the room of the menu.
-        var showsMenu = isWide.or(viewModel.presentationModeProperty().not());
-        explorationMenu.visibleProperty().bind(showsMenu);
-        explorationMenu.managedProperty().bind(showsMenu);
-        var inspection = viewModel.inspection();
+        hideInNarrowPresentation(explorationMenu, isWide);
         getChildren()
                 .addAll(
                         explorationMenu,
@@ -88,7 +85,21 @@ final class ExploreToolbar extends HBox {
                         Panes.spacer(),
                         returnLink,
                         createAskButton(),
-                        moreMenu,
+                        moreMenu);
+        addViewButtons();
+        showPosition();
+    }
+
+    /// The buttons of a presentation need the room of the menu.
+    private void hideInNarrowPresentation(ExplorationMenu menu, BooleanBinding isWide) {
+        menu.visibleProperty().bind(isWide.or(viewModel.presentationModeProperty().not()));
+        menu.managedProperty().bind(menu.visibleProperty());
+    }
+
+    private void addViewButtons() {
+        var inspection = viewModel.inspection();
+        getChildren()
+                .addAll(
                         columnButton(
                                 "Tabs",
                                 Shortcut.TOGGLE_SIDEBAR,
@@ -100,7 +111,6 @@ final class ExploreToolbar extends HBox {
                                 viewModel.traceViewModel().showsCodeProperty(),
                                 inspection::toggleCode),
                         createLeaveButton());
-        showPosition();
     }
 
     private void showPosition() {
