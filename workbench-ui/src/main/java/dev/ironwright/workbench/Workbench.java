@@ -29,9 +29,7 @@ import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Appearance;
 import dev.ironwright.workbench.theme.PopupScaling;
 
-import javafx.animation.Animation;
-import javafx.animation.KeyFrame;
-import javafx.animation.Timeline;
+import javafx.application.Platform;
 import javafx.beans.property.BooleanProperty;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -48,10 +46,12 @@ import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import javafx.stage.WindowEvent;
-import javafx.util.Duration;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /// The root view of the main window: toolbar, protocol library, status banner and pages.
@@ -60,7 +60,8 @@ public final class Workbench implements ViewCommands.WindowActions {
     private static final double LIBRARY_WIDTH = 260;
     private static final double MIN_WIDTH_FOR_LIBRARY = 1600;
     private static final double MIN_WIDTH_FOR_BROWSING = 960;
-    private static final Duration POLL_INTERVAL = Duration.seconds(1);
+    private static final Executor AFTER_POLL_INTERVAL =
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Platform::runLater);
 
     private final WorkbenchViewModel viewModel;
     private final WorkbenchCommands commands;
@@ -77,6 +78,7 @@ public final class Workbench implements ViewCommands.WindowActions {
     private final TextSelection textSelection = new TextSelection();
     private final FocusRing focusRing = new FocusRing();
     private boolean isLibraryAutoHidden;
+    private int visibilityChangeCount;
 
     public Workbench(WorkbenchViewModel viewModel, FileChoosers choosers, Appearance appearance) {
         this.viewModel = viewModel;
@@ -186,21 +188,27 @@ public final class Workbench implements ViewCommands.WindowActions {
                         PopupScaling.scalePopupsOf(window, scaledRoot.effectiveScaleProperty());
                     }
                 });
-        var pollTimeline =
-                new Timeline(
-                        new KeyFrame(POLL_INTERVAL, _ -> viewModel.saveActions().pollAndBackUp()));
-        pollTimeline.setCycleCount(Animation.INDEFINITE);
         scene.windowProperty()
                 .flatMap(Window::showingProperty)
                 .orElse(false)
                 .subscribe(isWindowShowing -> {
+                    visibilityChangeCount++;
                     if (isWindowShowing) {
                         viewModel.saveActions().offerRecovery();
-                        pollTimeline.play();
-                    } else {
-                        pollTimeline.stop();
+                        pollLater(visibilityChangeCount);
                     }
                 });
+    }
+
+    /// Polls repeatedly until the window is hidden. A running timeline would instead wake the
+    /// JavaFX thread for every frame, even in an idle window.
+    private void pollLater(int changeCountWhenShown) {
+        AFTER_POLL_INTERVAL.execute(() -> {
+            if (visibilityChangeCount == changeCountWhenShown) {
+                pollLater(changeCountWhenShown);
+                viewModel.saveActions().pollAndBackUp();
+            }
+        });
     }
 
     /// Asks for confirmation if closing the window would lose work.

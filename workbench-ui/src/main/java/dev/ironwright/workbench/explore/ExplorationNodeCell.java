@@ -6,6 +6,7 @@ import dev.ironwright.reports.TraceTree;
 import dev.ironwright.reports.ValueText;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
+import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.explore.tree.SavedAnswer;
 import dev.ironwright.workbench.theme.Icons;
 
@@ -24,6 +25,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -52,6 +54,18 @@ final class ExplorationNodeCell extends TreeCell<VisitedRow> {
                         event.consume();
                     }
                 });
+    }
+
+    /// Returns true if the row of a state has a verdict, answers or messages below its title.
+    static boolean hasSeveralLines(ExplorationTree tree, ExplorationNode node) {
+        return tree.checkedTraceEndingIn(node).isPresent()
+                || !node.droppedBranchMessages().isEmpty()
+                || !SavedAnswer.allOf(node).isEmpty();
+    }
+
+    @Override
+    protected boolean isItemChanged(VisitedRow oldRow, VisitedRow newRow) {
+        return !Objects.equals(getTreeItem(), getTreeView().getTreeItem(getIndex()));
     }
 
     @Override
@@ -98,7 +112,7 @@ final class ExplorationNodeCell extends TreeCell<VisitedRow> {
                         : List.of(row.node());
         return List.of(
                 row,
-                tooltipText(row.node()),
+                annotationsOf(row.node()),
                 nodes.stream().anyMatch(ExplorationNode::violatesClaim),
                 nodes.stream().anyMatch(node -> !node.firstReachedGoals().isEmpty()),
                 viewModel.inspection().comparedNodeProperty().get(),
@@ -276,8 +290,13 @@ final class ExplorationNodeCell extends TreeCell<VisitedRow> {
     }
 
     private String tooltipText(ExplorationNode node) {
+        var lines = annotationsOf(node);
+        lines.addFirst((titleText(node) + "  " + hostName(node)).strip());
+        return String.join("\n", lines);
+    }
+
+    private static List<String> annotationsOf(ExplorationNode node) {
         var lines = new ArrayList<String>();
-        lines.add((titleText(node) + "  " + hostName(node)).strip());
         node.claimResults()
                 .ifPresent(claimResults -> {
                     claimResults
@@ -288,7 +307,7 @@ final class ExplorationNodeCell extends TreeCell<VisitedRow> {
         node.notes().forEach(lines::add);
         SavedAnswer.allOf(node).forEach(it -> lines.add(it.question() + "? " + it.answer()));
         lines.addAll(node.droppedBranchMessages());
-        return String.join("\n", lines);
+        return lines;
     }
 
     private static Label styledLabel(String text, String styleClass) {

@@ -9,9 +9,9 @@ import dev.ironwright.workbench.platform.Shortcut;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.Skin;
 import javafx.scene.control.TreeItem;
 import javafx.scene.control.TreeView;
-import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
@@ -38,8 +38,17 @@ import java.util.stream.Stream;
 /// Displays the [VisitedOutline] of an exploration. A click jumps to a state.
 final class ExplorationTreeView extends VBox {
 
+    /// The height of a row with one line of text.
+    private static final double ROW_HEIGHT = 22;
+
     private final ExploreViewModel viewModel;
-    private final TreeView<VisitedRow> treeView = new TreeView<>(new TreeItem<>());
+    private final TreeView<VisitedRow> treeView =
+            new TreeView<>(new TreeItem<>()) {
+                @Override
+                protected Skin<?> createDefaultSkin() {
+                    return new GrowingTreeSkin<>(this);
+                }
+            };
     private final Map<VisitedRow, TreeItem<VisitedRow>> treeItemsByRow = new HashMap<>();
     private final Set<ExplorationNode> nodesOnPath =
             Collections.newSetFromMap(new IdentityHashMap<>());
@@ -174,10 +183,18 @@ final class ExplorationTreeView extends VBox {
             treeItemsByRow.clear();
             showChildren(treeView.getRoot(), outlines, previousItemsByRow);
         }
+        // Rows of variable height are measured by filling and styling a hidden cell.
+        boolean hasTallRows = explorationTree.filter(this::hasTallRows).isPresent();
+        treeView.setFixedCellSize(hasTallRows ? USE_COMPUTED_SIZE : ROW_HEIGHT);
         redrawCells();
         explorationTree
                 .flatMap(tree -> findItemOf(tree.currentNode(), selectedRow))
                 .ifPresent(this::expandAndScrollTo);
+    }
+
+    private boolean hasTallRows(ExplorationTree tree) {
+        return treeItemsByRow.keySet().stream()
+                .anyMatch(row -> ExplorationNodeCell.hasSeveralLines(tree, row.node()));
     }
 
     /// Unlike [TreeView#refresh], keeps the cells.
@@ -255,24 +272,8 @@ final class ExplorationTreeView extends VBox {
             ancestor.setExpanded(true);
         }
         treeView.getSelectionModel().select(treeItem);
-        // Scroll twice, because the panes above may grow in between.
-        Panes.runAfterLayout(
-                treeView,
-                () -> {
-                    scrollTo(treeItem);
-                    Panes.runAfterLayout(treeView, () -> scrollTo(treeItem));
-                });
-    }
-
-    /// Scrolls as little as possible to show an item.
-    private void scrollTo(TreeItem<VisitedRow> treeItem) {
-        int rowIndex = treeView.getRow(treeItem);
-        if (rowIndex >= 0
-                && treeView.lookup(".virtual-flow") instanceof VirtualFlow<?> virtualFlow) {
-            virtualFlow.scrollTo(rowIndex);
-            // This frame's layout is over, so the refilled cells would be painted blank.
-            virtualFlow.applyCss();
-            virtualFlow.layout();
+        if (treeView.getSkin() instanceof GrowingTreeSkin<?> skin) {
+            skin.revealSelection();
         }
     }
 

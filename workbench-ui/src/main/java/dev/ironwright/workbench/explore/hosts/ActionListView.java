@@ -47,6 +47,7 @@ public final class ActionListView extends VBox {
         viewModel.visibleRows().when(Panes.isShown(this)).subscribe(this::showRows);
         viewModel
                 .loadStatusProperty()
+                .when(Panes.isShown(this))
                 .subscribe(loadStatus -> listView.setPlaceholder(placeholderFor(loadStatus)));
     }
 
@@ -55,6 +56,7 @@ public final class ActionListView extends VBox {
         countLabel.getStyleClass().add("badge-quiet");
         viewModel
                 .visibleRows()
+                .when(Panes.isShown(this))
                 .subscribe(_ ->
                         countLabel.setText("%s enabled".formatted(viewModel.countEnabledSteps())));
         var showDisabledCheckBox = new CheckBox("Why not?");

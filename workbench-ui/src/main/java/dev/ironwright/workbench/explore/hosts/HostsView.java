@@ -34,6 +34,9 @@ public final class HostsView extends ScrollPane {
         getStyleClass().add("hosts");
         setFitToWidth(true);
         setContent(grid);
+        // A cached viewport would paint all cards again whenever a packet moves.
+        skinProperty()
+                .subscribe((_, _) -> lookupAll(".viewport").forEach(it -> it.setCache(false)));
         grid.setOnCutClicked(hostControls::editNetwork);
         // A filter, because buttons would use the arrow keys to leave the host view.
         grid.addEventFilter(KeyEvent.KEY_PRESSED, keyboard::handleKey);
