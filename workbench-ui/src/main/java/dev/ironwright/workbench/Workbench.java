@@ -141,7 +141,7 @@ public final class Workbench implements ViewCommands.WindowActions {
     }
 
     /// Enlarges the window's content in presentation mode, and lets Esc leave that mode
-    /// unless it stops a run.
+    /// unless it stops a run or closes the field for questions.
     private void installPresentationMode() {
         isPresenting.subscribe(scaledRoot::setEnlarged);
         contentPane.addEventFilter(
@@ -149,8 +149,11 @@ public final class Workbench implements ViewCommands.WindowActions {
                 event -> {
                     if (event.getCode() == KeyCode.ESCAPE && isPresenting.get()) {
                         var playback = viewModel.explore().playback();
+                        var showsQuestion = viewModel.explore().ask().shownInPresentationProperty();
                         if (playback.schedulerRunningProperty().get()) {
                             playback.stop();
+                        } else if (showsQuestion.get()) {
+                            showsQuestion.set(false);
                         } else {
                             isPresenting.set(false);
                         }

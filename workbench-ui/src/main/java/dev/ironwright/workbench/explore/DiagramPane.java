@@ -45,6 +45,8 @@ final class DiagramPane extends SplitPane {
         this.viewModel = viewModel;
         trace = viewModel.traceViewModel();
         sequenceView = new SequenceDiagramView(trace, palette);
+        // The page's caption describes the selected step, but not that of a second trace.
+        trace.isComparing().subscribe(sequenceView::setShowsDetails);
         makeSequenceNavigable();
         var machine = context.views().stateMachine();
         selector =

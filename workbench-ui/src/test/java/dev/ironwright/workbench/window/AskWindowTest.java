@@ -96,7 +96,8 @@ class AskWindowTest {
             settle(window);
             window.screenshot("ask-presenting");
 
-            window.click("#show-ask");
+            window.click("#question");
+            window.press(KeyCode.ESCAPE);
             assertFalse(Fx.call(() -> window.shows("#question")));
             assertTrue(Fx.call(window.model().explore().presentationModeProperty()::get));
             window.press(KeyCode.PAGE_DOWN);

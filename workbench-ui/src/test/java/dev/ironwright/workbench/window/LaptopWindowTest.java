@@ -128,7 +128,10 @@ class LaptopWindowTest {
                 assertEquals(start, position(window, request));
             }
             window.screenshot("laptop-raft-requests");
-            assertTrue(window.text(".step-messages").contains("(term="));
+            assertFalse(Fx.call(() -> window.shows(".step-messages")));
+            assertTrue(
+                    Fx.call(() -> window.node(".slide-note").getAccessibleHelp())
+                            .matches("(?s).*ClientRequest.*AppendEntries\\(term=.*"));
             var rows = Fx.call(() -> LaptopScreen.diagram(window).visibleRows());
             rows.stream()
                     .flatMap(row -> row.captions().stream())

@@ -124,6 +124,12 @@ public final class SequenceDiagramView extends Region {
         invalidateContent();
     }
 
+    /// Shows or hides the line with the selected step, which a page's caption may replace.
+    public void setShowsDetails(boolean showsDetails) {
+        detailsLabel.setVisible(showsDetails);
+        requestLayout();
+    }
+
     /// Returns the distance of a lifeline from the left edge of this view.
     public double lifelineX(int laneIndex) {
         return (viewport.layout().lifelineX(laneIndex) - viewport.scrollX()) * zoomFactor();
@@ -351,7 +357,7 @@ public final class SequenceDiagramView extends Region {
 
     @Override
     protected void layoutChildren() {
-        double height = Math.max(0, getHeight() - DETAILS_HEIGHT);
+        double height = Math.max(0, getHeight() - (detailsLabel.isVisible() ? DETAILS_HEIGHT : 0));
         if (contentChanged
                 || selectionChanged
                 || getWidth() != viewport.paneWidth()
