@@ -102,10 +102,10 @@ class ScenariosTest {
         var trace = new ScenarioReplayer(instance).replay(scenario).trace().orElseThrow();
         assertEquals(
                 List.of(
-                        "server1 receives RequestVote[term=1, lastIndex=0, lastTerm=0] from"
+                        "server1 receives RequestVote(term=1, lastIndex=0, lastTerm=0) from"
                                 + " server0, sets term to 1, sets votedFor to server0, and sends"
-                                + " VoteGranted[term=1] to server0.",
-                        "server0 receives RequestVote[term=2, lastIndex=0, lastTerm=0] from"
+                                + " VoteGranted(term=1) to server0.",
+                        "server0 receives RequestVote(term=2, lastIndex=0, lastTerm=0) from"
                                 + " server1, sets term to 2, sets votedFor to None, sets part to"
                                 + " FOLLOWER, and sends nothing."),
                 Stream.of(1, 5)

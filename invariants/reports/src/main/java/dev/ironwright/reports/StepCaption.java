@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Describes a step in one sentence, such as `acceptor0 receives Prepare[ballot=1] from
-/// proposer0, sets promised to 1, and sends Promise[ballot=1, vote=None] to proposer0.`
+/// Describes a step in one sentence, such as `acceptor0 receives Prepare(ballot=1) from
+/// proposer0, sets promised to 1, and sends Promise(ballot=1, vote=None) to proposer0.`
 ///
 /// The sentence states the step's effects, and omits the name of its action, because an action
 /// named `GrantVote` may also be the one that denies a vote.
@@ -151,14 +151,15 @@ public final class StepCaption {
         return TextFormat.joinWithAnd(texts);
     }
 
-    /// Omits only long fields, so that a verdict such as `granted=false` always remains.
+    /// Writes a message as the diagram does. Omits only long fields, so that a verdict such as
+    /// `granted=false` always remains.
     private static String describeMessage(ValueTree message) {
         if (message instanceof ValueTree.Variant(var tag, ValueTree.RecordFields record)
                 && record.customText().isEmpty()
                 && !record.fields().isEmpty()) {
             return record.fields().entrySet().stream()
                     .map(StepCaption::describeField)
-                    .collect(Collectors.joining(", ", tag + "[", "]"));
+                    .collect(Collectors.joining(", ", tag + "(", ")"));
         }
         return ValueText.format(message);
     }

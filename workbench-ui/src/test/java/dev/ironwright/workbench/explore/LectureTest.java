@@ -119,9 +119,9 @@ class LectureTest {
         assertEquals(
                 List.of(
                         "An acceptor votes in any ballot, ignoring its promises. A new step is"
-                            + " possible: acceptor2 receives Accept[ballot=1, value=RED] from"
+                            + " possible: acceptor2 receives Accept(ballot=1, value=RED) from"
                             + " proposer0, sets promised to 1, sets vote to (ballot=1, value=RED),"
-                            + " and sends Accepted[ballot=1, value=RED] to learner0. In the"
+                            + " and sends Accepted(ballot=1, value=RED) to learner0. In the"
                             + " original model, CastVote is disabled (has promised a newer"
                             + " ballot)."),
                 current().notes());

@@ -35,7 +35,7 @@ class DetourWindowTest {
             pageTo(window, 3);
             awaitCaption(
                     window,
-                    "acceptor1 receives Prepare[ballot=1] from proposer0, sets promised to 1");
+                    "acceptor1 receives Prepare(ballot=1) from proposer0, sets promised to 1");
             window.press(KeyCode.F3);
             window.until("the rule", () -> window.shows(".code-spot"));
             window.screenshot("lecture-rule");
