@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// Audits false claims as if they had been proved, so the audit cannot rely on the prover's fixes.
 @Tag("integration")
@@ -34,6 +35,11 @@ class ProofAuditTest {
 
     /// The audit gets the least work, that of a proof without queries.
     private static Optional<String> audit(String source) {
+        return audit(source, audit -> audit.refute(0));
+    }
+
+    private static <T> T audit(String source, Function<ProofAudit, T> result) {
+
         var loaded = TestModels.load(source);
         var model = loaded.model();
         var claims = Values.filter(model.claims(), SymbolicClaim::isSafetyClaim);
@@ -52,8 +58,37 @@ class ProofAuditTest {
                                     source.contains("@Opaque"),
                                     sizes,
                                     (_, _) -> true);
-                    return Translation.run(() -> {}, () -> audit.refute(0));
+                    return Translation.run(() -> {}, () -> result.apply(audit));
                 });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'Values.range(0, limit).size()', false", "'1 / (limit < BIG ? 1 : 0)', true"})
+    void rangeThatIsTooLargeToListIsNoErrorOfOpaqueCode(String size, boolean isError) {
+        var source =
+                """
+                import dev.ironwright.protocols.*;
+                public class Meter implements Protocol<Meter.Bounds> {
+                    static final int BIG = 1 << 24;
+                    record Bounds(@Default("2") int limit) {}
+                    record Dial(boolean isOn) {}
+                    public Setup setup(Bounds bounds) {
+                        return new Setup().hosts(Dial.class, 1, _ -> Outcome.to(new Dial(false)));
+                    }
+                    record Flip() implements HostAction<Dial> {
+                        public Outcome<Dial> step(Dial self, Local at) { return to(new Dial(!self.isOn)); }
+                    }
+                    @Opaque static int size(int limit) { return SIZE; }
+                    record Fits(At<Dial> dial, Bounds bounds) implements Invariant {
+                        public boolean holds() { return !dial.state().isOn || size(bounds.limit) >= 0; }
+                    }
+                }
+                """;
+        boolean hasError =
+                audit(
+                        source.replace("SIZE", size),
+                        audit -> audit.refute(0).isPresent() || audit.throwingState().isPresent());
+        assertEquals(isError, hasError);
     }
 
     private static void assertRefuted(String step, String source) {

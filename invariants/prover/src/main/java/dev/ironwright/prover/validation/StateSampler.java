@@ -1,6 +1,7 @@
 package dev.ironwright.prover.validation;
 
 import com.google.common.base.Suppliers;
+import com.google.common.base.Throwables;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
@@ -33,6 +34,7 @@ import dev.ironwright.prover.system.EnvironmentSteps;
 import dev.ironwright.prover.value.Translation;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -69,7 +71,7 @@ final class StateSampler {
         }
     }
 
-    /// Thrown where a step or a claim overflows, which a proof does not cover.
+    /// Thrown where a step or a claim overflows an integer or a range, which a proof does not cover.
     static final class OverflowException extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
@@ -395,9 +397,19 @@ final class StateSampler {
     }
 
     private static void rejectOverflow(MistakeException exception) {
-        if (UsualCause.isOverflow(exception.mistake())) {
+        if (UsualCause.isOverflow(exception.mistake()) || isRangeTooLarge(exception)) {
             throw new OverflowException();
         }
+    }
+
+    /// [Values#range] fails only for a list that is too long to build, which is a limit of the
+    /// checker and no error of the model.
+    private static boolean isRangeTooLarge(MistakeException exception) {
+        return Arrays.stream(Throwables.getRootCause(exception).getStackTrace())
+                .limit(1)
+                .anyMatch(it ->
+                        it.getClassName().equals(Values.class.getName())
+                                && it.getMethodName().equals("range"));
     }
 
     /// Returns the transitions that change a state, or empty if a step fails.
