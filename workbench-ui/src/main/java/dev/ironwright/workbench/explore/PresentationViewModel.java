@@ -48,6 +48,7 @@ public final class PresentationViewModel {
     private final BackgroundJob<Void> captionJob;
     private final ReadOnlyStringWrapper stepCaption = new ReadOnlyStringWrapper("");
     private Optional<Runnable> pendingNextPart = Optional.empty();
+    private Optional<QuizQuestion> questionBeforeDetour = Optional.empty();
     private Runnable onLectureStart = () -> {};
     private final ReadOnlyObjectWrapper<Slide> slide =
             new ReadOnlyObjectWrapper<>(new Slide(Optional.empty(), List.of()));
@@ -66,6 +67,11 @@ public final class PresentationViewModel {
                             pendingNextPart.ifPresent(part -> nextParts.put(it.tree(), part));
                             pendingNextPart = Optional.empty();
                         }));
+        slide.subscribe(shown -> {
+            if (isOnLecture()) {
+                questionBeforeDetour = shown.askedQuestion();
+            }
+        });
         quiz.openedScenarioProperty().subscribe(_ -> showCurrentState());
         exploreViewModel.playback().playingProperty().subscribe((_, _) -> playUpToQuestion());
         exploreViewModel
@@ -240,7 +246,7 @@ public final class PresentationViewModel {
         }
         if (isOnDetour()) {
             exploreViewModel.playback().stop();
-            exploreViewModel.moveTo(lecture().orElseThrow().lastShownNode());
+            returnToLecture();
             return;
         }
         if (isPresenting() && isAtEnd()) {
@@ -257,6 +263,12 @@ public final class PresentationViewModel {
             quiz.clearFeedback();
             continueAfter(askedQuestion.get());
         }
+    }
+
+    private void returnToLecture() {
+        var question = questionBeforeDetour;
+        exploreViewModel.moveTo(lecture().orElseThrow().lastShownNode());
+        question.ifPresent(it -> showQuestion(upcomingQuestions().indexOf(it)));
     }
 
     /// Shows the previous slide. A question that has been answered is asked again.

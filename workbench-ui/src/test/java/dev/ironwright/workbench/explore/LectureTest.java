@@ -83,6 +83,20 @@ class LectureTest {
     }
 
     @Test
+    void aDetourFromAQuestionReturnsToThatQuestion() {
+        present(6);
+        while (presentation.slideProperty().get().askedQuestion().isEmpty()) {
+            turnPage();
+        }
+        var slide = presentation.slideProperty().get();
+        deliverAll();
+        assertTrue(presentation.isOnDetour());
+
+        turnPage();
+        assertEquals(slide, presentation.slideProperty().get());
+    }
+
+    @Test
     void playbackStopsAtTheNextQuestion() {
         present(0);
         var isPlaying = explore.playback().playingProperty();
