@@ -122,7 +122,7 @@ record DiagramGeometry(SequenceLayout layout) {
     }
 
     /// Asserts that two message arrows do not overlap, unless they start or end at the same
-    /// step, or are equal messages of one row whose copies all end at the same points.
+    /// step, or are equal messages of one row whose copies all reach the same hosts and steps.
     private static void assertDistinct(ArrowLine one, ArrowLine other, List<ArrowLine> wires) {
 
         if (one.arrow().sendRow() == other.arrow().sendRow()
@@ -142,12 +142,16 @@ record DiagramGeometry(SequenceLayout layout) {
         }
     }
 
-    /// Returns the labels and end points of all copies of a line's message.
+    /// Returns the labels, receivers and receiving steps of all copies of a line's message.
     private static Set<List<?>> endsOfCopies(ArrowLine wire, List<ArrowLine> wires) {
         return wires.stream()
                 .filter(it -> it.arrow().sendRow() == wire.arrow().sendRow())
                 .filter(it -> it.points().get(1).equals(wire.points().get(1)))
-                .<List<?>>map(it -> List.of(it.arrow().shortLabel(), it.points().getLast()))
+                .<List<?>>map(it ->
+                        List.of(
+                                it.arrow().shortLabel(),
+                                it.arrow().receiverLane(),
+                                it.arrow().endRow()))
                 .collect(Collectors.toSet());
     }
 

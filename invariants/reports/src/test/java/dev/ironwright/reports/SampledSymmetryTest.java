@@ -21,6 +21,7 @@ import dev.ironwright.protocols.model.Model;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /// Tests the verdicts of searches that verify the declared symmetry only on a sample.
@@ -128,14 +129,20 @@ class SampledSymmetryTest {
     @Tag("integration")
     @Test
     void rareLateAsymmetryDoesNotHideAViolationInASmallSearch() {
-        var bounds = new Bounds(9, "[C, B, C, A, A, B, C, B, A]");
+        // Hashes choose the word that represents its permutations, so the reduction may keep one of
+        // these two, but not both.
+        var words = List.of("[C, B, C, A, A, B, C, B, A]", "[A, C, A, B, B, C, A, C, B]");
         for (var plan : List.of(REDUCED, REDUCED.withMaxDepth(10))) {
-            var report = check(bounds, plan);
-            assertEquals(
-                    10,
-                    assertInstanceOf(Verdict.Violated.class, report.verdict()).trace().length());
+            var reasons = new ArrayList<String>();
+            for (var word : words) {
+                var report = check(new Bounds(9, word), plan);
+                var violation = assertInstanceOf(Verdict.Violated.class, report.verdict());
+                assertEquals(10, violation.trace().length());
+                reasons.add(report.symmetry().why());
+            }
             assertTrue(
-                    report.symmetry().why().contains("symmetry is wrong"), report.symmetry()::why);
+                    reasons.stream().anyMatch(it -> it.contains("symmetry is wrong")),
+                    reasons::toString);
         }
     }
 

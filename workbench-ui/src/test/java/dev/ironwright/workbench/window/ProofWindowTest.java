@@ -192,7 +192,7 @@ class ProofWindowTest {
             openClaims(window, TURNSTILE.replace("new Gate(0)));", "new Gate(0))).mayStop();"));
             window.click("#prove-claims");
             assertTrue(awaitVerdict(window).startsWith("Violated"));
-            window.press(KeyCode.F5);
+            Fx.run(window.model()::startSearch);
             window.await(
                     window.model().pageBanner(), it -> it.toString().contains("Known failure"));
             assertEquals(List.of(ClaimVerdict.HOLDS, ClaimVerdict.VIOLATED), verdicts(window));

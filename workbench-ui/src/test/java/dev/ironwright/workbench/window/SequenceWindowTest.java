@@ -51,10 +51,11 @@ class SequenceWindowTest {
                     assertTextFits(SequenceLayout.fittedToWidth(CondensedSequence.of(path), 400)));
 
             var page = export(window, folder.resolve("trace.html"));
+            // The scenario's description is a note on the first state.
             var notes =
                     Fx.call(() ->
                             explore.explorationTree().orElseThrow().activePath().stream()
-                                    .filter(it -> !it.notes().isEmpty())
+                                    .filter(it -> it.depth() == 0 || !it.notes().isEmpty())
                                     .count());
             assertTrue(notes > 1);
             assertEquals(

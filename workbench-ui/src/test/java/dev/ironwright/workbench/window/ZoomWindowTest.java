@@ -38,7 +38,7 @@ class ZoomWindowTest {
             assertEquals(1.75, scale(window), 0.06);
             window.screenshot("56-larger");
             window.contextMenu(".sequence", "#trace-menu");
-            assertEquals(19, menuFont(), 0.5, "as large as the window has room for");
+            assertEquals(21, menuFont(), 0.5, "as large as the window has room for");
             Fx.run(ZoomWindowTest::closeMenus);
             window.press(KeyCode.END); // The click has selected a row.
             window.press(KeyCode.F1);

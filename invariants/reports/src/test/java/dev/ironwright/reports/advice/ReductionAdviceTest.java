@@ -169,9 +169,10 @@ class ReductionAdviceTest {
 
     @Test
     void suggestsRemovingUnreadFieldsAndMessages() {
-        var report = report(ballots(Map.of()), PLAN);
+        // With three voters, the latest vote adds too few states to be worth a suggestion.
+        var report = report(ballots(Map.of("voters", "4")), PLAN);
         assertEquals(
-                8,
+                16,
                 find(report, "Remove Gossip packets").orElseThrow().expectedGain().factor(),
                 0.3);
         assertEquals(Kind.REMOVE_FIELD, find(report, "Remove Box.latest").orElseThrow().kind());
