@@ -127,7 +127,7 @@ class SaveAsTest {
 
     @Test
     void multiPageExportDoesNotOverwriteAnExistingFile() throws IOException {
-        var steps = "host0: Tick\n".repeat(340);
+        var steps = "host0: Tick\n".repeat(480);
         var second = Files.writeString(folder.resolve("t-2.png"), "mine");
         assertTrue(export(steps, "t.png").unwrappedErr().contains("would overwrite " + second));
         assertEquals("mine", Files.readString(second));
