@@ -154,6 +154,34 @@ class MutateTest {
     }
 
     @Test
+    void unboundedMutantStopsAtTenTimesTheOriginalsDepth() throws IOException {
+        var file = counter();
+        assertLimit("a depth of 100", file);
+        Files.writeString(file, Files.readString(file).replace(">= 3", ">= 29"));
+        assertLimit("a depth of 300", file);
+        assertLimit("--max-states 500", file, "--max-states", "500");
+        assertLimit("--budget ", file, "--max-states", "1000000000", "--budget", "500ms");
+    }
+
+    @Test
+    void unboundedMutantStopsAtTenTimesTheOriginalsStates() throws IOException {
+        var file = counter();
+        var source = Files.readString(file);
+        Files.writeString(file, source.replace("Host.class, 1", "Host.class, 4"));
+        assertLimit("--max-states 100,000", file);
+        Files.writeString(file, source.replace("Host.class, 1", "Host.class, 7"));
+        assertLimit("--max-states 163,840", file);
+    }
+
+    private static void assertLimit(String limit, Path model, String... options) {
+        var words = new ArrayList<>(List.of("mutate", model.toString(), "--kind", "guard"));
+        words.addAll(List.of(options));
+        var run = Run.of(words.toArray(String[]::new));
+        assertEquals(0, run.exit(), run.out() + run.err());
+        assertTrue(run.verdict().contains("1 reached a limit (" + limit), run.out());
+    }
+
+    @Test
     void everyMutantOfTheLockModelIsKilledOrEquivalent() {
         var json = mutate("lock", "--format", "json").json();
         assertEquals(10, json.get("killed").getAsInt(), json.toString());

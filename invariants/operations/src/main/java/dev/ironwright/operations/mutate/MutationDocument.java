@@ -182,7 +182,7 @@ public record MutationDocument(MutationReport mutationReport, Sources sources) {
             case TIME ->
                     "--budget " + TextFormat.formatDuration(mutationReport.mutantPlan().maxTime());
             case STATES -> "--max-states " + formatCount(mutationReport.mutantPlan().maxStates());
-            case DEPTH -> "--max-depth " + formatCount(mutationReport.mutantPlan().maxDepth());
+            case DEPTH -> "a depth of " + formatCount(mutationReport.mutantPlan().maxDepth());
             case MEMORY, DISK, CANCELLED, CONSTRAINT, UNSUPPORTED ->
                     VerdictSentence.describeLimitCause(limit);
         };

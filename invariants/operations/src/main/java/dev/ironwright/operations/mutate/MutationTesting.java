@@ -14,14 +14,14 @@ import dev.ironwright.reports.mutation.MutantRunner;
 import dev.ironwright.reports.mutation.MutantTrial;
 import dev.ironwright.reports.mutation.MutationReport;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /// A request to test a model's claims by checking mutants of the model.
 ///
-/// @param mutantPlan the limits for each mutant. The original model gets ten times as much time.
+/// @param mutantPlan the limits for each mutant. Unless it limits the states, the original model's
+///     size determines further limits. The original model gets ten times as much time.
 /// @param mutationKinds the kinds of mutation to apply
 /// @param maxMutants the maximum number of mutants
 public record MutationTesting(
@@ -31,9 +31,6 @@ public record MutationTesting(
         Set<Kind> mutationKinds,
         int maxMutants) {
 
-    /// The default time limit for each mutant.
-    public static final Duration DEFAULT_TIME_PER_MUTANT = Duration.ofSeconds(10);
-
     public MutationTesting {
         // A mutant may loop within one step, which must not exceed the budget either.
         if (mutantPlan.maxTime().compareTo(mutantPlan.stepTime()) < 0) {
@@ -41,12 +38,12 @@ public record MutationTesting(
         }
     }
 
-    /// Requests all mutants, with the default budget.
+    /// Requests all mutants, with the default limits.
     public MutationTesting(Loaded loadedModel, Instance instance, boolean checksDeadlock) {
         this(
                 loadedModel,
                 instance,
-                Plan.DEFAULT.withMaxTime(DEFAULT_TIME_PER_MUTANT).withDeadlock(checksDeadlock),
+                Plan.DEFAULT.withDeadlock(checksDeadlock),
                 Set.of(Kind.values()),
                 Integer.MAX_VALUE);
     }
@@ -67,16 +64,13 @@ public record MutationTesting(
                         .limit(maxMutants)
                         .toList();
         var originalReport =
-                new ModelCheck(
-                                instance,
-                                mutantPlan
-                                        .withMaxTime(mutantPlan.maxTime().multipliedBy(10))
-                                        .withAllCells())
+                new ModelCheck(instance, MutationLimits.forOriginal(mutantPlan))
                         .run(control, searchListener)
                         .report();
+        var limitedPlan = MutationLimits.forMutants(mutantPlan, originalReport);
         var trials = new ArrayList<MutantTrial>();
         if (MutantRunner.isValidBaseline(originalReport.verdict())) {
-            var mutantRunner = new MutantRunner(originalReport, mutantPlan);
+            var mutantRunner = new MutantRunner(originalReport, limitedPlan);
             for (var mutant : mutants) {
                 progressListener.accept(
                         "%s of %s tested · now #%s %s"
@@ -93,6 +87,6 @@ public record MutationTesting(
                 onMutantTested.accept(trial);
             }
         }
-        return new MutationReport(originalReport, mutantPlan, mutants.size(), trials);
+        return new MutationReport(originalReport, limitedPlan, mutants.size(), trials);
     }
 }

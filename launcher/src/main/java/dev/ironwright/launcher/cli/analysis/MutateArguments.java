@@ -3,7 +3,6 @@ package dev.ironwright.launcher.cli.analysis;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
-import dev.ironwright.operations.mutate.MutationTesting;
 import dev.ironwright.protocols.mutator.Kind;
 import dev.ironwright.reports.options.OptionException;
 
@@ -32,8 +31,7 @@ record MutateArguments(
                 options.searchOptions()
                         .toPlan()
                         .withMaxTime(
-                                options.durationValue("--budget")
-                                        .orElse(MutationTesting.DEFAULT_TIME_PER_MUTANT)),
+                                options.durationValue("--budget").orElse(Plan.DEFAULT.maxTime())),
                 parseMutationKinds(options),
                 options.positiveInt("--limit").orElse(Integer.MAX_VALUE),
                 rerunCommand(modelChoice, options));

@@ -62,10 +62,13 @@ public final class MutateCommand implements Command {
                 OptionSpecs.workersOption(),
                 OptionSpecs.timeOption(
                         "--budget",
-                        "time limit per mutant (default: 10s);",
+                        "time limit per mutant (default: none);",
                         "the original model gets ten times as long"),
                 OptionSpecs.countOption(
-                        "--max-states", Long.MAX_VALUE, "explores at most N states per mutant"),
+                        "--max-states",
+                        Long.MAX_VALUE,
+                        "explores at most N states per mutant (default: ten",
+                        "times the original's, from 100,000 to 10,000,000)"),
                 AcceptedDoubts.option(),
                 OptionSpecs.formatOption());
     }
