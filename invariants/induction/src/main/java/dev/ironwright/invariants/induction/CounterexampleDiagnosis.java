@@ -26,6 +26,8 @@ import dev.ironwright.invariants.induction.solver.SolverQuery;
 import dev.ironwright.invariants.induction.solver.SolverResult;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Environment;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,6 +45,7 @@ final class CounterexampleDiagnosis {
     private static final long SUGGESTION_WORK = Work.ofSeconds(10);
 
     private static final int MAX_TRAINING_INSTANCES = 12;
+    private static final int LARGE_SAMPLE_FACTS = 1_000;
     private static final int MAX_LEMMA_CANDIDATES = 4;
 
     private final InductionProblem problem;
@@ -69,19 +72,29 @@ final class CounterexampleDiagnosis {
         var javaText = new JavaSourceFormatter(instance.model().type(), _ -> true);
         usedClaimNames = LemmaFinder.takenNames(instance.model());
         lemmaFinder =
-                Suppliers.memoize(() -> {
-                    var stateSamples = new ArrayList<>(List.of(stateSampleSupplier.get()));
-                    new NearbyBounds(instance.claiming(List.of()))
-                            .trainingInstances().stream()
-                                    .limit(MAX_TRAINING_INSTANCES)
-                                    .forEach(trainingInstance ->
-                                            stateSamples.add(new StateSample(trainingInstance)));
-                    return new LemmaFinder(
-                            problem.space(),
-                            stateSamples,
-                            javaText,
-                            LemmaLanguage.SIMPLEST_FIRST.get(1));
-                });
+                Suppliers.memoize(() ->
+                        new LemmaFinder(
+                                problem.space(),
+                                Values.prepend(
+                                        stateSampleSupplier.get(), trainingSamples(instance)),
+                                javaText,
+                                LemmaLanguage.SIMPLEST_FIRST.get(1)));
+    }
+
+    /// Samples nearby instances, the closest first, up to the first large sample. Each new fact
+    /// costs evaluations of all actions and of each candidate lemma, and the facts of a model with
+    /// maps multiply as its lists of keys and values grow.
+    static List<StateSample> trainingSamples(Instance instance) {
+        var samples = new ArrayList<StateSample>();
+
+        for (var nearby : new NearbyBounds(instance.claiming(List.of())).trainingInstances()) {
+            var sample = new StateSample(nearby);
+            samples.add(sample);
+            if (samples.size() == MAX_TRAINING_INSTANCES || sample.size() >= LARGE_SAMPLE_FACTS) {
+                break;
+            }
+        }
+        return samples;
     }
 
     void explainFailures(
