@@ -10,6 +10,7 @@ import dev.ironwright.invariants.internal.advice.Wording;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.ResolvedSources;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.prover.solver.SessionAnswers;
 import dev.ironwright.prover.source.SourceIndex;
 
 import java.util.Objects;
@@ -95,7 +96,8 @@ public final class Prover {
 
     private static ProofReport execute(ProofRun run, TimeBudget budget) {
         var wording = Wording.current().bindings();
-        var task = new FutureTask<ProofOutcome>(() -> wording.call(run::run));
+        var proof = SessionAnswers.inheritedBy(run::run);
+        var task = new FutureTask<ProofOutcome>(() -> wording.call(proof::get));
         Thread.ofPlatform().daemon().name("prover").stackSize(STACK_BYTES).start(task);
         return run.report(await(task, budget).orElseGet(run::stoppedOutcome));
     }

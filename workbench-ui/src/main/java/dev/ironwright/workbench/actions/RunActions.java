@@ -107,6 +107,7 @@ public final class RunActions {
         }
         var claims = workbench.claims();
         claims.showClaims(subject.loadedModel());
+        claims.prepareExport();
         var proofs = new ExportedProofs(claims.evidenceProperty().get(), claims.restoredProofs());
         proofs.commandLineOption().ifPresent(it -> flags.put(it, ""));
         var commandLine =

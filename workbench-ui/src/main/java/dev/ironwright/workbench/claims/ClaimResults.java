@@ -9,6 +9,7 @@ import dev.ironwright.operations.status.ClaimVerdict;
 import dev.ironwright.protocols.Values;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,9 @@ final class ClaimResults {
 
     /// The complete proofs of the loaded model, which refer to its classes and are not stored.
     private Map<String, ClaimEvidence.Proof> loadedProofs = Map.of();
+
+    /// The claims whose latest proof reused the solver's answers in an earlier one.
+    private final Set<String> provedWithReuse = new HashSet<>();
 
     private List<RepeatableProof> repeatableProofs = List.of();
     private String searchedVersion = "";
@@ -75,7 +79,19 @@ final class ClaimResults {
             var status = attempt.statusOf(name, ClaimStatus.UNCHECKED);
             proofs.put(name, new Result(status, task.inputs()));
             lastStatuses.put(name, status);
+            if (output.reusesAnswers()) {
+                provedWithReuse.add(name);
+            } else {
+                provedWithReuse.remove(name);
+            }
         }
+    }
+
+    /// Turns the proofs that reused answers into [#restoredProofs], which keep their statuses.
+    void unloadProofsWithReuse() {
+        loadedProofs =
+                Map.copyOf(Maps.filterKeys(loadedProofs, it -> !provedWithReuse.contains(it)));
+        provedWithReuse.clear();
     }
 
     /// Returns the current proofs that [#evidenceFor] lacks, after a restart or an undone edit.

@@ -154,6 +154,13 @@ public final class ClaimsPageViewModel {
         return results.restoredProofs(inputs.get());
     }
 
+    /// Removes the proofs that reused the solver's answers from the evidence, so that an export
+    /// repeats them. It thus records only proofs whose every query was solved for this model.
+    public void prepareExport() {
+        results.unloadProofsWithReuse();
+        refresh();
+    }
+
     ObservableValue<ResultInputs> inputsProperty() {
         return inputs;
     }

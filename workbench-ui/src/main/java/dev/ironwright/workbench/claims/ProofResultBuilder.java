@@ -446,6 +446,6 @@ final class ProofResultBuilder {
                         success,
                         found,
                         refutesInduction);
-        return new ProofTask.Output(result, renderer.allLines(), addEvidence);
+        return new ProofTask.Output(result, renderer.allLines(), addEvidence, false);
     }
 }

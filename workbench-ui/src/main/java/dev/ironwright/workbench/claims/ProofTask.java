@@ -12,6 +12,7 @@ import dev.ironwright.protocols.Values;
 import dev.ironwright.prover.ProofFindings;
 import dev.ironwright.prover.ProofOutcome;
 import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.prover.solver.SessionAnswers;
 import dev.ironwright.reports.ClaimKind;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.run.ControlWording;
@@ -37,8 +38,12 @@ public record ProofTask(
     ///
     /// @param lines the result's lines with their traces, by [ProofResult.Line#index]
     /// @param addEvidence adds the proofs and violations that were found
+    /// @param reusesAnswers whether it rests on the solver's answers in an earlier task
     public record Output(
-            ProofResult result, List<ReportLine> lines, UnaryOperator<ClaimEvidence> addEvidence) {}
+            ProofResult result,
+            List<ReportLine> lines,
+            UnaryOperator<ClaimEvidence> addEvidence,
+            boolean reusesAnswers) {}
 
     /// Blocks until the result is known.
     ///
@@ -47,6 +52,17 @@ public record ProofTask(
             Control control, Consumer<String> progress, Consumer<List<ReportLine>> onSearch) {
         Consumer<ProofFindings.Failure> onOpen = it -> onSearch.accept(linesOf(it));
         return ControlWording.during(() -> runMethod(control, progress, onOpen));
+    }
+
+    /// Like the other overload, but shares the solver's answers with other tasks.
+    Output run(
+            SessionAnswers answers,
+            Control control,
+            Consumer<String> progress,
+            Consumer<List<ReportLine>> onSearch) {
+        var run = answers.newRun();
+        var output = run.bindings().call(() -> run(control, progress, onSearch));
+        return new Output(output.result, output.lines, output.addEvidence, run.reusedCount() > 0);
     }
 
     private List<ReportLine> linesOf(ProofFindings.Failure failure) {

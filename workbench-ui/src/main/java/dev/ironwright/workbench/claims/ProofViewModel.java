@@ -6,6 +6,7 @@ import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.prover.solver.SessionAnswers;
 import dev.ironwright.reports.document.ReportDocument;
 import dev.ironwright.workbench.claims.ProofResult.ClaimOutcome;
 import dev.ironwright.workbench.claims.ProofResult.Line;
@@ -37,6 +38,7 @@ public final class ProofViewModel {
     private final ObservableValue<ResultInputs> inputs;
     private final BiConsumer<ProofTask, ProofTask.Output> resultListener;
     private final BackgroundJob<String> job;
+    private final SessionAnswers answers = new SessionAnswers();
     private final ProofOptions options = new ProofOptions();
     private final ObjectProperty<Optional<ProofTask>> runningTask =
             new SimpleObjectProperty<>(Optional.empty());
@@ -183,6 +185,7 @@ public final class ProofViewModel {
         job.<ProofTask.Output>start(
                 (control, onProgress) ->
                         task.run(
+                                answers,
                                 control,
                                 onProgress,
                                 lines -> job.post(control, () -> showOpenObligation(lines))),

@@ -268,6 +268,28 @@ class FailedProofWindowTest {
 
     @Tag("integration")
     @Test
+    void exportRepeatsOnlyAProofThatReusedAnswers() throws IOException, InterruptedException {
+        try (var window = open(MODEL, LOCKED + TIMED)) {
+            var claims = window.model().claims();
+            assertTrue(run(window, "#prove-claims").isProved());
+            Fx.run(claims::prepareExport);
+            assertEquals(List.of(), Fx.call(claims::restoredProofs));
+
+            assertTrue(run(window, "#prove-claims").isProved());
+            window.chooseFolder(settingsFolder);
+            var reusing = Fx.call(claims.evidenceProperty()::get).proofs().get("Safe");
+            window.press(KeyCode.SHIFT, KeyCode.F9);
+            var export = window.model().analyses().codeGeneration();
+            Fx.awaitUntimed(export.reportLinesProperty(), it -> !it.isEmpty());
+            var exported = Fx.call(claims.evidenceProperty()::get).proofs().get("Safe");
+            Assertions.assertNotSame(reusing.report(), exported.report());
+            assertEquals(ClaimVerdict.PROVED, verdict(window, "Safe"));
+            assertEquals(List.of(), Fx.call(claims::restoredProofs));
+        }
+    }
+
+    @Tag("integration")
+    @Test
     void livenessFailsAloneAndItsProofSurvivesARestartButNotAnEdit()
             throws IOException, InterruptedException {
         try (var window = open(MODEL, LOCKED + TIMED)) {

@@ -6,7 +6,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// Z3's answers by the text and the options of their queries. Successive sets of found lemmas share
-/// most of their obligations.
+/// most of their obligations. Unlike [SessionAnswers], this cache also keeps undecided answers,
+/// and lives for only part of one proof.
 public final class AnswerCache {
     private static final ScopedValue<AnswerCache> CURRENT = ScopedValue.newInstance();
 
@@ -25,7 +26,7 @@ public final class AnswerCache {
                         .answers
                         .computeIfAbsent(
                                 new Query(script, options),
-                                _ -> Z3.check(script, options, shouldStop))
-                : Z3.check(script, options, shouldStop);
+                                _ -> SessionAnswers.check(script, options, shouldStop))
+                : SessionAnswers.check(script, options, shouldStop);
     }
 }

@@ -42,7 +42,8 @@ public record ModelFinder(
         return ground(formulas, isBrief ? SCOPES.getFirst() : QUICK_SCOPE)
                 .map(it -> SmtLib.script(it.assertions(), SmtLib.Triggers.AUTOMATIC))
                 .filter(script ->
-                        Z3.check(script, new Z3.Options(QUICK_RESOURCE_LIMIT), shouldStop)
+                        SessionAnswers.check(
+                                        script, new Z3.Options(QUICK_RESOURCE_LIMIT), shouldStop)
                                 == Answer.SAT)
                 .isPresent();
     }

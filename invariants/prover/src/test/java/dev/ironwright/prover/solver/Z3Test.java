@@ -44,7 +44,7 @@ class Z3Test {
     }
 
     /// Returns a query that the solver cannot finish: one pigeon more than there are holes.
-    private static String pigeonholeScript(int holeCount) {
+    static String pigeonholeScript(int holeCount) {
         var pigeons = IntStream.rangeClosed(0, holeCount).mapToObj(i -> "p" + i).toList();
         return pigeons.stream()
                         .map(pigeon ->

@@ -29,6 +29,7 @@ import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.prover.ProofOutcome;
 import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.prover.solver.SessionAnswers;
 import dev.ironwright.reports.options.OptionException;
 import dev.ironwright.reports.text.DocumentTextRenderer;
 import dev.ironwright.reports.text.LineWrapper;
@@ -134,8 +135,11 @@ public final class ProveCommand implements Command {
                 && expectedVerdict.isEmpty()) {
             throw CommandFailure.usageError(Advice.SELECT_CLAIM_TO_WORK_ON.text());
         }
+        var answers = new SessionAnswers();
         return new ModelWatcher(ModelWatcher.Activity.PROOF, options, console)
-                .repeat(modelChoice, () -> runOnce(options, console));
+                .repeat(
+                        modelChoice,
+                        () -> answers.newRun().bindings().call(() -> runOnce(options, console)));
     }
 
     private static ExitCode runOnce(ParsedOptions options, Console console) throws IOException {
