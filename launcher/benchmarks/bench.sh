@@ -206,7 +206,7 @@ if [ -n "$lock" ]; then
       # shellcheck disable=SC2086 # the model has options
       "$JAVA_HOME/bin/java" "@$root/.mvn/java.options" "@$root/.mvn/collector.options" -Xms256m \
         -cp "$root/launcher/target/ironwright/ironwright.jar" "$here/src/main/java/dev/ironwright/benchmarks/LockShare.java" \
-        check $model --workers 1 --symmetry off --por off --random-search off >"$work/out" 2>"$work/err" || [ $? = 78 ] || {
+        check $model --workers 1 --search breadth-first --symmetry off --por off --random-search off >"$work/out" 2>"$work/err" || [ $? = 78 ] || {
         cat "$work/out" "$work/err" >&2
         exit 1
       }
@@ -247,6 +247,8 @@ lamport-mutex 3,8|lamport-mutex --set lastTime=8|2763329|9516436|lamport-mutex -
 ring-buffer 3,3,5,120|ring-buffer --set writers=3 --set readers=3 --set size=5 --set numbers=120|1183967|5450671|ring-buffer -DWRITERS=3 -DREADERS=3 -DSIZE=5 -DNUMBERS=120|RingBuffer Writers=3 Readers=3 Size=5 Numbers=120
 raft|raft|2180849|16637992|
 viewstamped-replication|viewstamped-replication|2192025|15500053|'
+# This workload has a second row, in which "check" may not select another search.
+also_breadth_first='two-phase-commit 9'
 
 # A stopped search may report a symbolic trial, which has its own distinctStates and seconds.
 number() { sed -n -e 's/"symbolicTrial":{[^}]*}//' -e "s/.*\"$1\":\"\{0,1\}\([0-9.eE+-]*\).*/\1/p"; }
@@ -258,9 +260,13 @@ medians() {
   done | paste -sd ' '
 }
 
+# The searches that ran, from the fourth word of the lines of the files. "check" selects its search by measuring, so runs can differ.
+searches_in() { cut -d' ' -f4 "$@" | sort -u | paste -sd , | sed 's/,/ or /g'; }
+
 # wall time, CPU time and peak MiB of the last timed command
 cost() { tail -n 1 "$work/cost" | awk '{printf "%s %.2f %d\n", $1, $2 + $3, $4 / 1024}'; }
 
+# Runs "check", verifies its counts, and appends its cost and the name of its search to the file.
 ours() { # workers, file, distinct, generated, arguments
   workers=$1 into=$2 wanted=$3 generated=$4
   shift 4
@@ -271,11 +277,15 @@ ours() { # workers, file, distinct, generated, arguments
   }
   found=$(number distinctStates <"$work/out")
   made=$(number generatedStates <"$work/out")
+  search=$(sed -n 's/.*"search":"\([a-z-]*\)".*/\1/p' "$work/out")
+  [ -n "$search" ] || { say "The report for $* names no search." && exit 1; }
+  # Searches over sets of states do not count generated states.
+  case $search in host-sets | symbolic) generated='' ;; esac
   if [ "$found" != "$wanted" ] || [ "${generated:-$made}" != "$made" ]; then
     say "Wrong state count for $*: $found distinct (expected $wanted), $made generated (expected ${generated:-any})."
     exit 1
   fi
-  cost >>"$into"
+  echo "$(cost) $search" >>"$into"
 }
 
 # Copies a sample's model into another package, so that it is compiled and the start-up cache has no profile of it.
@@ -338,8 +348,8 @@ ratio() { awk -v a="$1" -v b="$2" 'BEGIN {printf "%.2f ×", a / b}'; }
 if [ -n "$ports" ]; then
   [ -n "$tlc" ] || { say "--ports needs TLC. Add --tlc tla2tools.jar." && exit 151; }
   {
-    echo '| port | original | distinct | Ironwright | TLC | TLC / Ironwright |'
-    echo '|---|---|---:|---:|---:|---:|'
+    echo '| port | original | distinct | search | Ironwright | TLC | TLC / Ironwright |'
+    echo '|---|---|---:|---|---:|---:|---:|'
     while IFS='|' read -r model arguments distinct repository commit folder module; do
       name=$(basename "$model" .java) original=$ports/${repository#*/}/$folder
       case $name in *"$only"*) ;; *) continue ;; esac
@@ -355,7 +365,7 @@ if [ -n "$ports" ]; then
       say "Ironwright: $(cut -d' ' -f1 "$work/1" | paste -sd ' '); TLC: $(paste -sd ' ' "$work/2")"
       read -r two _ < <(medians "$work/1")
       read -r seconds _ < <(medians "$work/2")
-      echo "| [$name](../$model) | $repository $commit | $distinct | $two s | $seconds s | $(ratio "$seconds" "$two") |"
+      echo "| [$name](../$model) | $repository $commit | $distinct | $(searches_in "$work/1") | $two s | $seconds s | $(ratio "$seconds" "$two") |"
     done < <(grep -v '^#' "$here/ports.txt")
     echo
     echo "Medians of $repeat alternating runs. Measured with \`./ironwright bench --ports FOLDER --tlc tla2tools.jar\`"
@@ -372,7 +382,7 @@ if [ -n "$large" ]; then
     for i in "${!searches[@]}"; do
       # Exit code 78 means that the time limit stopped the search.
       # shellcheck disable=SC2086 # the arguments are words
-      /usr/bin/time -o "$work/cost" -f '%e %U %S %M' "$root/ironwright" check ${searches[i]} --workers 2 \
+      /usr/bin/time -o "$work/cost" -f '%e %U %S %M' "$root/ironwright" check ${searches[i]} --workers 2 --search breadth-first \
         --symmetry off --por off --random-search off --max-time "${large}s" --format json >"$work/out" 2>"$work/err" || [ $? = 78 ]
       echo "$(number distinctStates <"$work/out") $(number seconds <"$work/out") $(cost)" |
         awk '{printf "%d %d %d\n", $1 / $2, $1, $5}' >>"$work/large.$i"
@@ -401,24 +411,35 @@ if command -v spin >/dev/null && command -v gcc >/dev/null; then with_spin=yes; 
   say "Skipping SPIN. Install spin and gcc to include it."
 fi
 
-# The first table compares the checkers, and the second has Ironwright's details.
+# The first table compares the checkers, and the second has the details of Ironwright's breadth-first search.
 peers=$work/peers.md details=$work/details.md
 header() { echo "| $1 |" && echo "| $1 |" | sed 's/[^|]\{1,\}/---/g'; }
-header "workload | distinct | Ironwright | SPIN | SPIN / Ironwright | searches alone${tlc:+ | TLC | TLC / Ironwright}" >"$peers"
+header "workload | distinct | search | Ironwright | SPIN | SPIN / Ironwright | searches alone${tlc:+ | TLC | TLC / Ironwright}" >"$peers"
 header 'workload | 1 worker | 1 / 2 workers | distinct/s, 2 workers | CPU, 1 worker | peak, 1 worker | peak, SPIN | of random reads' >"$details"
+
+# Prints a row of the first table. The current workload supplies the times of SPIN and TLC.
+peer_row() { # name, file of the runs from source, file of the precompiled runs
+  local from_source precompiled tlc_cells=${tlc:+ | |} spin_cells=' | | |'
+  read -r from_source _ < <(medians "$2")
+  read -r precompiled _ < <(medians "$3")
+  [ -z "$tlc_seconds" ] || tlc_cells=" $tlc_seconds s | $(ratio "$tlc_seconds" "$from_source") |"
+  [ -z "$model" ] ||
+    spin_cells=" $spin_total s | $(ratio "$spin_total" "$from_source") | $(ratio "$spin_search" "$precompiled") |"
+  echo "| $1 | $distinct | $(searches_in "$2" "$3") | $from_source s |$spin_cells$tlc_cells"
+}
 
 while IFS='|' read -r name arguments distinct generated model module; do
   case $name in *"$only"*) ;; *) continue ;; esac
   say "$name …"
-  rm -f "$work"/[1-6]
+  rm -f "$work"/[1-7]
   read -r sample options <<<"$arguments"
   copy=$(copy_sample "$sample")
   words=1024
   while [ $((words * 3 / 4)) -lt "$distinct" ]; do words=$((words * 2)); done
   [ -n "$with_spin" ] || model=''
   # shellcheck disable=SC2086 # the model and its parameters, and the arguments, are words
-  ours 1 "$work/1" "$distinct" "$generated" $arguments --symmetry off --random-search off
-  inside=$(number seconds <"$work/out")
+  ours 1 "$work/1" "$distinct" "$generated" $arguments --search breadth-first --symmetry off --random-search off
+  inside=$(number seconds <"$work/out") successors=$made
   # shellcheck disable=SC2086
   for _ in $(seq "$repeat"); do
     ours 2 "$work/5" "$distinct" "$generated" "$copy" $options --symmetry off
@@ -428,26 +449,28 @@ while IFS='|' read -r name arguments distinct generated model module; do
       tail -n 1 "$work/3" | awk -v compiling="$compiling" '{printf "%.2f 0 0\n", $1 + compiling}' >>"$work/6"
     fi
     ours 2 "$work/2" "$distinct" "$generated" $arguments --symmetry off --random-search off
+    ours 2 "$work/4" "$distinct" "$generated" $arguments --search breadth-first --symmetry off --random-search off
+    if [ "$name" = "$also_breadth_first" ]; then
+      ours 2 "$work/7" "$distinct" "$generated" "$copy" $options --search breadth-first --symmetry off
+    fi
   done
   [ -f "$work/reads.$words" ] || reads "$words" 1 >"$work/reads.$words"
   read -r one busy mib < <(medians "$work/1")
-  read -r two _ < <(medians "$work/2")
-  read -r from_source _ < <(medians "$work/5")
+  read -r two _ < <(medians "$work/4")
   read -r rate _ <"$work/reads.$words"
-  tlc_cells=${tlc:+ | |} spin_cells=' | | |' peak=''
+  tlc_seconds='' peak=''
   if [ -n "$tlc" ] && [ -n "$module" ]; then
     # shellcheck disable=SC2086
-    seconds=$(tlc_takes "$distinct" $module)
-    tlc_cells=" $seconds s | $(ratio "$seconds" "$from_source") |"
+    tlc_seconds=$(tlc_takes "$distinct" $module)
   fi
   if [ -n "$model" ]; then
-    read -r seconds _ peak < <(medians "$work/3")
-    read -r total _ < <(medians "$work/6")
-    spin_cells=" $total s | $(ratio "$total" "$from_source") | $(ratio "$seconds" "$two") |"
+    read -r spin_search _ peak < <(medians "$work/3")
+    read -r spin_total _ < <(medians "$work/6")
   fi
-  reads=$(awk -v g="$made" -v i="$inside" -v r="$rate" 'BEGIN {printf "%.0f %%", 100 * g / i / r}')
+  reads=$(awk -v g="$successors" -v i="$inside" -v r="$rate" 'BEGIN {printf "%.0f %%", 100 * g / i / r}')
   speed=$(awk -v d="$distinct" -v t="$two" 'BEGIN {printf "%.2f M", d / t / 1e6}')
-  echo "| $name | $distinct | $from_source s |$spin_cells$tlc_cells" >>"$peers"
+  peer_row "$name" "$work/5" "$work/2" >>"$peers"
+  [ "$name" != "$also_breadth_first" ] || peer_row "$name, \`--search breadth-first\`" "$work/7" "$work/4" >>"$peers"
   echo "| $name | $one s | $(ratio "$one" "$two") | $speed | $busy s | $mib MiB | ${peak:+$peak MiB} | $reads |" >>"$details"
 done <<<"$workloads"
 

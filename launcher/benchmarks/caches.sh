@@ -41,7 +41,7 @@ median() { sort -g "$1" | awk '{v[NR] = $1} END {print v[int((NR + 1) / 2)]}'; }
 measure() { # the disabled cache or nothing, arguments
   # Exit code 78 means that a limit stopped the search.
   # shellcheck disable=SC2086 # the arguments are words
-  JDK_JAVA_OPTIONS="-Dironwright.internal.disabledClaimCaches=$1" "${ironwright[@]}" check $2 --workers 1 \
+  JDK_JAVA_OPTIONS="-Dironwright.internal.disabledClaimCaches=$1" "${ironwright[@]}" check $2 --workers 1 --search breadth-first \
     --symmetry off --por off --random-search off --format json >"$work/out" 2>"$work/err" </dev/null || [ $? = 78 ] || {
     cat "$work/out" "$work/err" >&2
     exit 1

@@ -15,7 +15,7 @@ echo '| resource managers | distinct | generated | ns per state | generated/s | 
 echo '|---|---|---|---|---|---|---|---|---|'
 for n in $(seq 5 "$last"); do
   for _ in 1 2 3; do
-    /usr/bin/time -o "$work/cost" -f %M "$root/ironwright" check two-phase-commit --set "resourceManagers=$n" \
+    /usr/bin/time -o "$work/cost" -f %M "$root/ironwright" check two-phase-commit --set "resourceManagers=$n" --search breadth-first \
       --property Consistent --workers 2 --symmetry off --por off --random-search off --format json >"$work/out" 2>/dev/null
     awk -v n="$n" -v d="$(number distinctStates)" -v g="$(number generatedStates)" -v s="$(number seconds)" \
       -v b="$(number setBytes)" -v k="$(tail -n 1 "$work/cost")" -v disk="$(number diskBytes)" '

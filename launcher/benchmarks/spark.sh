@@ -25,7 +25,7 @@ measure() { # resource managers, options
 }
 
 for managers in "$small" "$large"; do
-  measure "$managers" --workers 2 --por off --symmetry off --random-search off
+  measure "$managers" --workers 2 --search breadth-first --por off --symmetry off --random-search off
   measure "$managers" --cluster 'local[2]'
   measure "$managers" --cluster 'local-cluster[2,1,2048]'
 done

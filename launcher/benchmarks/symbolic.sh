@@ -32,7 +32,7 @@ while IFS='|' read -r compared limit model; do
   fi
   expected=$states fast=$seconds
   # shellcheck disable=SC2086
-  measure "$explicit" $model --symmetry off --por off --random-search off
+  measure "$explicit" $model --search breadth-first --symmetry off --por off --random-search off
   [ "$states" = "$expected" ] || { echo "The counts differ: $states and $expected." >&2 && exit 1; }
   echo "$row $seconds s | $(awk -v a="$seconds" -v b="$fast" 'BEGIN {printf "%.1f", a / b}') |"
 done <<'MODELS'
