@@ -14,8 +14,8 @@ import java.util.Optional;
 /// @param queued the number of states found but not yet expanded
 /// @param cells the number of action evaluations cached in the transition tables
 /// @param identity whether states were compared by fingerprint or exactly
-/// @param symbolic the statistics of a symbolic search, for which `generated` and `queued` are 0
-///   and `depth` is a lower bound
+/// @param symbolic the statistics of a search over sets of states, for which `generated` and
+///   `queued` are 0 and `depth` is a lower bound
 public record Census(
         long distinct,
         long generated,
@@ -26,15 +26,29 @@ public record Census(
         Identity identity,
         Footprint footprint,
         Optional<Symbolic> symbolic) {
-    /// The statistics of a symbolic search.
+    /// The statistics of a search over sets of states.
     ///
+    /// @param search [Order#SYMBOLIC] or [Order#HOST_SETS]
     /// @param states the number of distinct states, which can exceed the range of `long`
-    /// @param nodes the size of the decision diagram of these states
+    /// @param nodes the size of the decision diagram of these states, or the number of nodes
+    ///   with host sets
     /// @param breadthFirst whether the states were found level by level, so that the depth is
     ///   exact and a counterexample is a shortest one
-    public record Symbolic(BigInteger states, long nodes, boolean breadthFirst) {}
+    public record Symbolic(Order search, BigInteger states, long nodes, boolean breadthFirst) {
 
-    /// Creates statistics for a symbolic search.
+        /// Creates the statistics of a search by host sets.
+        public static Symbolic ofHostSets(BigInteger states, long nodes) {
+            return new Symbolic(Order.HOST_SETS, states, nodes, false);
+        }
+    }
+
+    /// Returns a copy with the given elapsed time.
+    public Census withElapsed(Duration time) {
+        return new Census(
+                distinct, generated, depth, queued, cells, time, identity, footprint, symbolic);
+    }
+
+    /// Creates statistics for a search over sets of states.
     ///
     /// @param heapBytes the heap usage in bytes
     public static Census of(

@@ -21,7 +21,11 @@ public enum Order {
 
     /// Expands sets of states that are stored as decision diagrams. Counts are exact, and
     /// counterexamples are shortest where that is feasible. Uses one worker.
-    SYMBOLIC;
+    SYMBOLIC,
+
+    /// Expands nodes that have a set of states for each host. Counts are exact, and shallow
+    /// counterexamples are shortest.
+    HOST_SETS;
 
     /// Returns the command-line name, such as `breadth-first`.
     public String label() {

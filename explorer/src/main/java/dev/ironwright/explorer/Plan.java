@@ -60,12 +60,18 @@ public record Plan(
     ///   unreduced, so their counts are comparable with those of other tools
     /// @param optimizations whether caches and shortcuts are used; `OFF` disables both
     ///   reductions
+    /// @param selectsSets whether a large breadth-first search gives way to host sets or symbolic
+    ///   search where they are faster
     public record Reductions(
-            Symmetry symmetry, PartialOrder partialOrder, long many, Optimizations optimizations) {
+            Symmetry symmetry,
+            PartialOrder partialOrder,
+            long many,
+            Optimizations optimizations,
+            boolean selectsSets) {
 
         /// Considers both reductions once a search reaches 2^24 states.
         public static final Reductions AUTO =
-                new Reductions(Symmetry.AUTO, PartialOrder.AUTO, 1 << 24, Optimizations.ON);
+                new Reductions(Symmetry.AUTO, PartialOrder.AUTO, 1 << 24, Optimizations.ON, false);
 
         public Reductions {
             if (!optimizations.enabled()) {
@@ -127,7 +133,7 @@ public record Plan(
     }
 
     private static void requireExactModeSupport(Order order) {
-        if (order != Order.BREADTH_FIRST && order != Order.SYMBOLIC) {
+        if (order == Order.DEPTH_FIRST || order == Order.ITERATIVE_DEEPENING) {
             throw new IllegalArgumentException(
                     "--exact requires breadth-first search, but the search order is "
                             + order.label());
@@ -169,6 +175,21 @@ public record Plan(
 
     public long many() {
         return reductions.many;
+    }
+
+    public boolean selectsSets() {
+        return reductions.selectsSets;
+    }
+
+    /// Returns false if an option needs every state of a breadth-first search, or a reduction that
+    /// host sets lack.
+    public boolean allowsSets() {
+        return limits.atFirst
+                && maxDepth() == Integer.MAX_VALUE
+                && storage.checkpoints().isEmpty()
+                && symmetry() != Symmetry.ON
+                && partialOrder() != PartialOrder.ON
+                && (order == Order.HOST_SETS || optimizations().enabled());
     }
 
     public Plan withWorkers(int workerCount) {
@@ -220,22 +241,37 @@ public record Plan(
     }
 
     public Plan withSymmetry(Symmetry mode) {
-        return withReductions(new Reductions(mode, partialOrder(), many(), optimizations()));
+        return withReductions(
+                new Reductions(mode, partialOrder(), many(), optimizations(), selectsSets()));
     }
 
     public Plan withPartialOrder(PartialOrder mode) {
-        return withReductions(new Reductions(symmetry(), mode, many(), optimizations()));
+        return withReductions(
+                new Reductions(symmetry(), mode, many(), optimizations(), selectsSets()));
     }
 
     /// Returns a plan whose `AUTO` reductions start at the given number of states.
     public Plan withMany(long autoStateThreshold) {
         return withReductions(
-                new Reductions(symmetry(), partialOrder(), autoStateThreshold, optimizations()));
+                new Reductions(
+                        symmetry(),
+                        partialOrder(),
+                        autoStateThreshold,
+                        optimizations(),
+                        selectsSets()));
     }
 
     /// Returns a plan that uses caches and shortcuts as specified.
     public Plan withOptimizations(Optimizations mode) {
-        return withReductions(new Reductions(symmetry(), partialOrder(), many(), mode));
+        return withReductions(
+                new Reductions(symmetry(), partialOrder(), many(), mode, selectsSets()));
+    }
+
+    /// Returns a plan whose breadth-first search may give way to a search over sets of states, as
+    /// that of the `check` command does.
+    public Plan withSelectedSets(boolean isAllowed) {
+        return withReductions(
+                new Reductions(symmetry(), partialOrder(), many(), optimizations(), isAllowed));
     }
 
     /// Returns a plan that caches every step, so that reading [Report#cells] does not have to

@@ -104,9 +104,14 @@ public record Report(
     /// Returns true if the search guarantees that its counterexample, if any, is a shortest one.
     public boolean findsShortest() {
         return !manner.remarks.foundAtRandom()
-                && census.symbolic()
-                        .map(Census.Symbolic::breadthFirst)
-                        .orElse(plan.order().shortest());
+                && census.symbolic().map(Census.Symbolic::breadthFirst).orElse(search().shortest());
+    }
+
+    /// Returns the search that produced the result, which may have been [selected][Plan#selectsSets].
+    public Order search() {
+        return census.symbolic()
+                .map(Census.Symbolic::search)
+                .orElse(plan.order() == Order.HOST_SETS ? Order.BREADTH_FIRST : plan.order());
     }
 
     /// Returns a copy with the given symmetry reduction status.
@@ -122,17 +127,7 @@ public record Report(
 
     /// Returns a copy whose elapsed time includes later work, such as checking liveness.
     public Report withAddedTime(Duration addedTime) {
-        var newCensus =
-                new Census(
-                        census.distinct(),
-                        census.generated(),
-                        census.depth(),
-                        census.queued(),
-                        census.cells(),
-                        census.elapsed().plus(addedTime),
-                        census.identity(),
-                        census.footprint(),
-                        census.symbolic());
+        var newCensus = census.withElapsed(census.elapsed().plus(addedTime));
         return new Report(instance, plan, verdict, newCensus, reached, manner);
     }
 

@@ -57,7 +57,7 @@ class PlanTest {
                         new Plan.Limits(4, 5, Duration.ofSeconds(6), Duration.ofSeconds(7), true),
                         false,
                         new Plan.Reductions(
-                                Plan.Symmetry.ON, Plan.PartialOrder.ON, 9, Optimizations.ON),
+                                Plan.Symmetry.ON, Plan.PartialOrder.ON, 9, Optimizations.ON, false),
                         storage,
                         Order.DEPTH_FIRST,
                         true),

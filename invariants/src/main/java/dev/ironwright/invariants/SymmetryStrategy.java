@@ -42,6 +42,9 @@ import java.util.function.BiFunction;
 /// without symmetry.
 final class SymmetryStrategy {
 
+    private static final String SETS_NEED_NO_SYMMETRY =
+            "A search over sets of states does not use symmetry reduction.";
+
     private final Instance instance;
     private final Plan requestedPlan;
     private final Control control;
@@ -87,6 +90,9 @@ final class SymmetryStrategy {
         if (requestedPlan.order() == Order.SYMBOLIC) {
             return "Symbolic search does not use symmetry reduction.";
         }
+        if (requestedPlan.order() == Order.HOST_SETS) {
+            return SETS_NEED_NO_SYMMETRY;
+        }
         if (requestedPlan.order() != Order.BREADTH_FIRST) {
             return "Symmetry reduction requires breadth-first search.";
         }
@@ -118,6 +124,9 @@ final class SymmetryStrategy {
                         requestedPlan
                                 .withSymmetry(Plan.Symmetry.OFF)
                                 .withMaxStates(requestedPlan.many()));
+        if (firstReport.census().symbolic().isPresent()) {
+            return firstReport.withSymmetry(new SymmetryUse(false, SETS_NEED_NO_SYMMETRY));
+        }
         if (!reachedStateLimit(firstReport)) {
             return firstReport.withSymmetry(
                     new SymmetryUse(
@@ -212,6 +221,7 @@ final class SymmetryStrategy {
                 requestedPlan
                         .withSymmetry(Plan.Symmetry.OFF)
                         .withPartialOrder(Plan.PartialOrder.OFF)
+                        .withSelectedSets(false)
                         .withMaxStates(SymmetrySampling.confirmationStateLimit(minUnreducedSize))
                         .withStorage(
                                 new Storage(
@@ -292,8 +302,8 @@ final class SymmetryStrategy {
                                         + " during partial-order reduction."));
     }
 
-    /// Repeats a symbolic search breadth-first, with a short time limit, after the model hung
-    /// during saturation. Unlike saturation, this search does not run the model in states
+    /// Repeats a search over sets level by level, with a short time limit, after the model hung.
+    /// Unlike saturation and host sets, this search does not run the model in states
     /// beyond a violation. Returns the new report, or empty if the search hangs too or stops
     /// at a limit.
     private Optional<Report> searchByLevels(Plan searchPlan) {
@@ -322,11 +332,15 @@ final class SymmetryStrategy {
             BiFunction<Tables, Plan, StateObserver> searchObserverFactory,
             Progress.Listener searchListener) {
         var tables = new Tables(instance, requestedPlan.optimizations());
+        // A requested limit counts single states. The limit that only ends the first search does
+        // not.
+        boolean selectsSets =
+                timedPlan.selectsSets() && requestedPlan.maxStates() == Long.MAX_VALUE;
         return Explorer.explore(
                 new SearchContext(
                         tables,
                         new ClaimMonitor(tables),
-                        timedPlan,
+                        timedPlan.withSelectedSets(selectsSets),
                         control,
                         searchListener,
                         searchObserverFactory.apply(tables, timedPlan),

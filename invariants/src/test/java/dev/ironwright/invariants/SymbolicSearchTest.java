@@ -43,7 +43,7 @@ class SymbolicSearchTest {
 
     /// Compiles a model in which each host has an independent counter. The Java source in
     /// `members` is added to the model's class.
-    private static Instance counters(int hosts, int last, String members) {
+    static Instance counters(int hosts, int last, String members) {
         var source =
                 """
                 import dev.ironwright.protocols.*;

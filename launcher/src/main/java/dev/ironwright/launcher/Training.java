@@ -18,13 +18,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The training run for the ahead-of-time cache. It checks one small model for each kind of
-/// successor generation, one each with symmetry, liveness claims and a counterexample, and a file in
+/// successor generation, one each with host sets, symmetry, liveness claims and a counterexample, and a file in
 /// the style of users' models, so that the JVM starts with their classes and method profiles.
 public final class Training {
 
     private static final List<String> BUILT_IN_CHECK_ARGUMENTS =
             List.of(
                     "raft --set candidates=0",
+                    "raft --set entries=1 --search host-sets",
                     "ring-buffer --set writers=3 --set size=4 --set numbers=200",
                     "lamport-mutex --set lastTime=6",
                     "open-addressing --symmetry on",

@@ -6,6 +6,7 @@ import dev.ironwright.explorer.partialorder.LocalGraph;
 import dev.ironwright.explorer.symmetry.Symmetry;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.SlotValues;
+import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Claim;
 
 import org.jspecify.annotations.Nullable;
@@ -124,14 +125,19 @@ public interface Monitor {
         throw new IllegalStateException("this monitor requires interned values");
     }
 
-    /// Returns true if [#queries] is supported, which symbolic search requires.
+    /// Returns true if [#queries] and [#newMonitor] are supported, as searches over sets require.
     default boolean supportsQueries() {
         return false;
     }
 
     /// Returns the queries of each claim of a kind, in the order of the model's claims.
     default List<List<ClaimQuery>> queries(ClaimQuery.Kind claimKind) {
-        throw new IllegalStateException("this monitor does not support symbolic search");
+        throw new IllegalStateException("this monitor does not support searches over sets");
+    }
+
+    /// Returns a monitor of the same claims that shares nothing with this one.
+    default Monitor newMonitor(Tables tables) {
+        throw new IllegalStateException("this monitor does not support searches over sets");
     }
 
     /// Caches that the event satisfies all step claims in this context.

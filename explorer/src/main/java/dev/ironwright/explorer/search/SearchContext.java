@@ -48,6 +48,18 @@ public record SearchContext(
                 unreducedSizeListener);
     }
 
+    /// Returns this context with another listener.
+    public SearchContext withListener(Progress.Listener newListener) {
+        return new SearchContext(
+                transitionTables,
+                claimMonitor,
+                plan,
+                control,
+                newListener,
+                stateObserver,
+                unreducedSizeListener);
+    }
+
     /// Returns an empty collector for the findings of a search.
     public SearchFindings newFindings() {
         return new SearchFindings(claimMonitor.goalNames().size(), plan.keepsGoing());

@@ -1,6 +1,7 @@
 package dev.ironwright.explorer.symbolic;
 
 import dev.ironwright.explorer.search.SearchContext;
+import dev.ironwright.explorer.search.WorkLimitExceededException;
 import dev.ironwright.explorer.search.WorkerPool;
 import dev.ironwright.protocols.model.Mistake;
 

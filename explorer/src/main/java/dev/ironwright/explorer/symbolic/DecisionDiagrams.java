@@ -23,7 +23,7 @@ import java.util.function.IntConsumer;
 /// A diagram is a set of tuples of equal length, and is identified by its root node: equal sets
 /// have the same root. Each tuple is a path with one edge for each level.
 final class DecisionDiagrams {
-    private static final int WORK_PER_POLL = 1 << 16;
+
     private static final int CACHE_ENTRY_BYTES = 48;
 
     private final NodeTable nodeTable = new NodeTable();
@@ -175,7 +175,7 @@ final class DecisionDiagrams {
     void countWork(int addedUnits) {
         workUnits += addedUnits;
         if (workUnits >= workAtNextPoll) {
-            workAtNextPoll = workUnits + WORK_PER_POLL;
+            workAtNextPoll = workUnits + SymbolicEngine.WORK_PER_POLL;
             pollForAbort.run();
         }
     }

@@ -5,6 +5,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Multimaps;
 
 import dev.ironwright.explorer.search.SearchContext;
+import dev.ironwright.explorer.search.WorkLimitExceededException;
 import dev.ironwright.explorer.search.WorkerPool;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.model.Mistake;

@@ -1,10 +1,8 @@
 package dev.ironwright.explorer.symbolic;
 
 import dev.ironwright.explorer.search.SearchContext;
-import dev.ironwright.explorer.search.SearchWorker;
+import dev.ironwright.explorer.search.SetSearchTotals;
 import dev.ironwright.explorer.search.WorkerPool;
-import dev.ironwright.explorer.search.WorkerTotals;
-import dev.ironwright.explorer.store.HeapFingerprintSet;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.protocols.model.Mistake;
 
@@ -18,6 +16,9 @@ import java.util.function.IntConsumer;
 /// claims, the coverage counters and the diagram nodes.
 public final class SymbolicEngine {
 
+    /// The work after which an engine polls for an abort.
+    public static final int WORK_PER_POLL = 1 << 16;
+
     /// The most memory of nodes and caches at which the first collection starts.
     private static final long MAX_FIRST_GC_BYTES = 512L << 20;
 
@@ -28,8 +29,7 @@ public final class SymbolicEngine {
     final SymbolicClaims claims;
     final Saturation saturation;
 
-    /// Counts each distinct input of an action once.
-    final WorkerTotals workerTotals;
+    final SetSearchTotals totals;
 
     private final long minGcThresholdBytes;
     private long gcThresholdBytes;
@@ -44,25 +44,14 @@ public final class SymbolicEngine {
             Runnable pollForAbort) {
         this.context = context;
         var transitionTables = context.transitionTables();
-        var coverageWorker =
-                new SearchWorker(
-                        transitionTables,
-                        context.claimMonitor(),
-                        new HeapFingerprintSet(),
-                        context.newFindings(),
-                        false);
-        workerTotals =
-                new WorkerTotals(transitionTables, context.claimMonitor(), List.of(coverageWorker));
+        totals = new SetSearchTotals(context);
         diagrams = new DecisionDiagrams(pollForAbort);
         relation =
                 new TransitionRelation(
                         transitionTables,
                         new DiagramLevels(transitionTables, hostOrder),
                         diagrams,
-                        transitionRow ->
-                                coverageWorker
-                                        .coverageCounters()
-                                        .countRowVisit(transitionRow.id()));
+                        transitionRow -> totals.countRow(transitionRow.id()));
         transitions = new TransitionSets(relation);
         claims =
                 new SymbolicClaims(

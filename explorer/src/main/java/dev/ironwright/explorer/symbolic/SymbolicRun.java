@@ -2,13 +2,13 @@ package dev.ironwright.explorer.symbolic;
 
 import static dev.ironwright.explorer.symbolic.NodeTable.EMPTY_SET;
 
-import dev.ironwright.explorer.Coverage;
-import dev.ironwright.explorer.Edge;
+import com.google.common.collect.Iterables;
+
 import dev.ironwright.explorer.internal.trace.PathBuilder;
+import dev.ironwright.explorer.internal.trace.PathReplayer;
 import dev.ironwright.explorer.search.ClaimQuery.Kind;
 import dev.ironwright.explorer.search.SearchFindings;
 import dev.ironwright.explorer.search.SearchTotals;
-import dev.ironwright.explorer.search.WorkerTotals;
 import dev.ironwright.protocols.model.Mistake;
 
 import java.math.BigInteger;
@@ -78,7 +78,11 @@ public final class SymbolicRun {
 
     /// Returns the coverage, and the pruning statistics after the last complete round.
     public SearchTotals totals() {
-        return new SymbolicTotals(engine.workerTotals, progress);
+        var constraints = engine.context.claimMonitor().constraints();
+        var pruned = progress.prunedCounts();
+        return engine.totals.with(
+                claim -> BigInteger.valueOf(Iterables.get(pruned, constraints.indexOf(claim), 0L)),
+                progress.clockBlockedCount());
     }
 
     public SearchFindings findings() {
@@ -336,36 +340,5 @@ public final class SymbolicRun {
         prunedByConstraint.forEach(rootConsumer);
         IntStream.of(reachedStates, frontier, allPrunedStates, allClockBlockedStates)
                 .forEach(rootConsumer);
-    }
-
-    /// The coverage and pruning statistics of a symbolic search.
-    private record SymbolicTotals(WorkerTotals workerTotals, Progress progress)
-            implements SearchTotals {
-        @Override
-        public Coverage coverage() {
-            return workerTotals.coverage();
-        }
-
-        @Override
-        public long clockBlockedStateCount() {
-            return progress.clockBlockedCount();
-        }
-
-        @Override
-        public Edge.LeftOut statesPrunedBy(int claimIndex) {
-            int constraintIndex = workerTotals.claimMonitor().constraints().indexOf(claimIndex);
-            return new Edge.LeftOut(
-                    workerTotals
-                            .transitionTables()
-                            .instance()
-                            .model()
-                            .claims()
-                            .get(claimIndex)
-                            .name(),
-                    constraintIndex < progress.prunedCounts().size()
-                            ? progress.prunedCounts().get(constraintIndex)
-                            : 0,
-                    false);
-        }
     }
 }

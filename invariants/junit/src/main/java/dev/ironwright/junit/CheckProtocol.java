@@ -45,7 +45,7 @@ public @interface CheckProtocol {
     /// A network model that overrides the one in the protocol's setup.
     Network[] network() default {};
 
-    /// The search algorithm; by default, that of the variant, or else breadth-first search.
+    /// The search algorithm; by default, that of the variant, or else the one that `check` selects.
     Order[] search() default {};
 
     /// The expected verdict, such as `violated:OneTicket`: see [ProtocolCheck#expect].

@@ -16,6 +16,7 @@ import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ProtocolClass;
+import dev.ironwright.protocols.loader.Variant;
 import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
@@ -161,7 +162,8 @@ public final class ProtocolCheck {
         return this;
     }
 
-    /// Selects the search algorithm, in place of that of the plan or the variant.
+    /// Selects the search algorithm, in place of that of the plan or the variant. Otherwise a large
+    /// breadth-first search gives way to a search over sets of states where that is faster.
     public ProtocolCheck search(Order algorithm) {
         searchOrder = Optional.of(algorithm);
         return this;
@@ -212,12 +214,7 @@ public final class ProtocolCheck {
                         .orElseGet(() -> ExpectedVerdict.of("holds"));
         expectation.requireDeclaredProperty(instance.model());
         loadedModel.warnings().forEach(warning -> System.err.println(warning.render()));
-        var selectedPlan =
-                searchOrder
-                        .map(searchPlan::withOrder)
-                        .orElseGet(() ->
-                                SearchOptions.of(Map.of())
-                                        .applyVariantSearch(searchPlan, loadedModel.variant()));
+        var selectedPlan = selectedPlan(loadedModel.variant());
         var result = runModelCheck(instance, selectedPlan);
         var report = result.report();
         if (!expectation.isMetBy(report.verdict())
@@ -284,6 +281,13 @@ public final class ProtocolCheck {
                         .orElseGet(loadedModel::model);
         var model = propertyNames.isEmpty() ? fullModel : fullModel.claiming(propertyNames);
         return model.within(allSettings, network);
+    }
+
+    private Plan selectedPlan(Optional<Variant> variant) {
+        var plan = searchPlan.withSelectedSets(searchOrder.isEmpty());
+        return searchOrder
+                .map(plan::withOrder)
+                .orElseGet(() -> SearchOptions.of(Map.of()).applyVariantSearch(plan, variant));
     }
 
     /// Runs the check, and prints the warnings about its liveness claims.

@@ -52,7 +52,7 @@ public final class LivenessChecker {
         var report =
                 Checker.checkObserved(
                         modelInstance,
-                        searchPlan,
+                        searchPlan.withSelectedSets(false),
                         searchControl,
                         listener,
                         recorder::observeSearch);

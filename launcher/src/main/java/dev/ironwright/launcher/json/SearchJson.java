@@ -108,7 +108,7 @@ record SearchJson(
                 ModelJsonEncoder.encodeBounds(instance),
                 VerdictJson.of(report.verdict(), instance, report.exploredAll()).weakenedBy(doubts),
                 statisticsJson(report.census(), report.symmetry(), report.plan().workers()),
-                report.plan().order().label(),
+                report.search().label(),
                 onOrOff(report.partialOrder().reduced()),
                 report.partialOrder().why(),
                 RefinementJson.of(report.verdict()),

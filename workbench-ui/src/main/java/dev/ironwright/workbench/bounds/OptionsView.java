@@ -83,8 +83,8 @@ final class OptionsView extends VBox {
                                         model.orderProperty(),
                                         Order.values(),
                                         Order::label),
-                                "The search algorithm. Symbolic search stores sets of states as"
-                                        + " decision diagrams."),
+                                "The search algorithm. Host sets and symbolic search store sets of"
+                                        + " states."),
                         labelledRow(
                                 "Symmetry",
                                 comboBox(
@@ -119,9 +119,21 @@ final class OptionsView extends VBox {
                                         + " same folder and options, or use "
                                         + ProgramName.COMMAND
                                         + " resume."),
+                        selectsSetsCheckBox(model),
                         randomSearchCheckBox(model),
                         exactCheckBox(model),
                         noOptimizationsCheckBox(model));
+    }
+
+    private static CheckBox selectsSetsCheckBox(SearchStrategyViewModel model) {
+        var checkBox = new CheckBox("Switch to a faster search");
+        checkBox.setId("selects-sets");
+        Buttons.setHelpText(
+                checkBox,
+                "A large breadth-first search gives way to host sets or symbolic search where they"
+                        + " are faster. They count no depth.");
+        checkBox.selectedProperty().bindBidirectional(model.selectsSetsProperty());
+        return checkBox;
     }
 
     private static CheckBox randomSearchCheckBox(SearchStrategyViewModel model) {

@@ -28,6 +28,7 @@ public final class SearchStrategyViewModel {
             new SimpleObjectProperty<>(Plan.DEFAULT.symmetry());
     private final ObjectProperty<Plan.PartialOrder> partialOrder =
             new SimpleObjectProperty<>(Plan.DEFAULT.partialOrder());
+    private final BooleanProperty selectsSets = new SimpleBooleanProperty(true);
     private final BooleanProperty randomSearch = new SimpleBooleanProperty(true);
     private final BooleanProperty exactComparison = new SimpleBooleanProperty();
     private final BooleanProperty optimizationsDisabled = new SimpleBooleanProperty();
@@ -40,6 +41,7 @@ public final class SearchStrategyViewModel {
                     defaultOrder,
                     symmetry,
                     partialOrder,
+                    selectsSets,
                     randomSearch,
                     exactComparison,
                     optimizationsDisabled,
@@ -59,6 +61,11 @@ public final class SearchStrategyViewModel {
     /// Whether partial-order reduction is used.
     public ObjectProperty<Plan.PartialOrder> partialOrderProperty() {
         return partialOrder;
+    }
+
+    /// True if a large breadth-first search may give way to a search over sets of states.
+    public BooleanProperty selectsSetsProperty() {
+        return selectsSets;
     }
 
     /// True if a long check also searches at random.
@@ -103,6 +110,7 @@ public final class SearchStrategyViewModel {
         searchOrder.set(defaultOrder.get());
         symmetry.set(Plan.DEFAULT.symmetry());
         partialOrder.set(Plan.DEFAULT.partialOrder());
+        selectsSets.set(true);
         randomSearch.set(true);
         exactComparison.set(false);
         optimizationsDisabled.set(false);
@@ -116,7 +124,8 @@ public final class SearchStrategyViewModel {
             flags.put("--symmetry", label(symmetry.get()));
         }
         if (defaultOrder.get() != Plan.DEFAULT.order()
-                || searchOrder.get() != Plan.DEFAULT.order()) {
+                || searchOrder.get() != Plan.DEFAULT.order()
+                || !selectsSets.get()) {
             flags.put("--search", searchOrder.get().label());
         }
         if (partialOrder.get() != Plan.DEFAULT.partialOrder()) {

@@ -82,6 +82,8 @@ record StoredForm(Settings settings, String modelNameOrPath) {
         return Map.of(
                 "deadlock",
                 options.deadlockProperty(),
+                "selects-sets",
+                options.strategy().selectsSetsProperty(),
                 "random-search",
                 options.strategy().randomSearchProperty(),
                 "exact",

@@ -33,8 +33,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
@@ -73,6 +75,7 @@ final class BreadthFirstSearch implements SearchAlgorithm {
     /// The cumulative number of states at each level.
     private final List<Long> cumulativeStateCounts = new ArrayList<>();
 
+    private BooleanSupplier shouldExpandLevel = () -> true;
     private volatile boolean isFinished;
 
     /// @throws CheckpointException if the checkpoint cannot be created or resumed
@@ -109,6 +112,12 @@ final class BreadthFirstSearch implements SearchAlgorithm {
                         .toList();
         pathSelector = new SuccessorPathSelector(context, reduction, workers);
         interningPolicy = pathSelector.interningPolicy();
+    }
+
+    /// Like [#run], but stops before a level if a test of the statistics so far is false.
+    SearchResult runWhile(Predicate<Census> test) {
+        shouldExpandLevel = () -> test.test(searchStatistics());
+        return run();
     }
 
     @Override
@@ -168,6 +177,10 @@ final class BreadthFirstSearch implements SearchAlgorithm {
                 exploredExtent);
     }
 
+    boolean hasDirectSlots() {
+        return interningPolicy.hasDirectSlots();
+    }
+
     private WorkerTotals workerTotals() {
         return new WorkerTotals(transitionTables, context.claimMonitor(), workers);
     }
@@ -202,6 +215,10 @@ final class BreadthFirstSearch implements SearchAlgorithm {
             if (!frontier.hasStarted()
                     && (limits.shouldStopBeforeLevel(depth) && limits.mustStop(workers)
                             || findings.shouldStop())) {
+                return;
+            }
+            if (!shouldExpandLevel.getAsBoolean()) {
+                limits.markReached(Limit.CANCELLED);
                 return;
             }
             if (reduction.shouldRestart(distinctStateCount()) || !finishLevel(pool)) {

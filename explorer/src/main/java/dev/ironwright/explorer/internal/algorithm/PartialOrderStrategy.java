@@ -198,7 +198,8 @@ final class PartialOrderStrategy {
                         this::isReductionWorthwhile);
         var report =
                 runAndReport(
-                        newBreadthFirstSearch(context.plan(), restartableReduction),
+                        SearchAlgorithm.byLevels(
+                                withRemainingTime(context.plan()), restartableReduction),
                         PartialOrderUse.NONE);
         return restartableReduction.isRestartRequested()
                 ? withCompleteDepth(report.census().depth(), exploreReducedIfSupported())
@@ -324,6 +325,7 @@ final class PartialOrderStrategy {
             var verdict = searchResult.verdict();
             List<SlowPath> slowPaths =
                     search instanceof ClusterSearch
+                                    || searchResult.searchStatistics().symbolic().isPresent()
                             ? List.of()
                             : new SlowPathFinder(context, partialOrderUse.reduced())
                                     .find(verdict, searchResult.searchStatistics().distinct());

@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.internal.algorithm;
 
+import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.SymmetryUse;
 import dev.ironwright.explorer.search.SearchContext;
 
@@ -8,6 +9,7 @@ import dev.ironwright.explorer.search.SearchContext;
 sealed interface SearchAlgorithm extends AutoCloseable
         permits BreadthFirstSearch,
                 ClusterSearch,
+                CompetingSearches,
                 DepthFirstSearch,
                 IterativeDeepening,
                 SymbolicSearch {
@@ -15,11 +17,25 @@ sealed interface SearchAlgorithm extends AutoCloseable
     /// Creates the algorithm that the plan specifies.
     static SearchAlgorithm of(SearchContext context) {
         return switch (context.plan().order()) {
-            case BREADTH_FIRST -> new BreadthFirstSearch(context);
+            case BREADTH_FIRST, HOST_SETS -> byLevels(context, StateReduction.of(context));
             case DEPTH_FIRST -> new DepthFirstSearch(context);
             case ITERATIVE_DEEPENING -> new IterativeDeepening(context);
-            case SYMBOLIC -> new SymbolicSearch(context);
+            case SYMBOLIC -> new SymbolicSearch(context, _ -> Long.MAX_VALUE);
         };
+    }
+
+    /// Creates a breadth-first search, with which searches over sets compete if the plan allows it.
+    static SearchAlgorithm byLevels(SearchContext context, StateReduction reduction) {
+        var plan = context.plan();
+        boolean usesSets =
+                plan.order() == Order.HOST_SETS
+                        || plan.selectsSets() && !context.transitionTables().beginsElsewhere();
+        return usesSets
+                        && plan.allowsSets()
+                        && context.claimMonitor().supportsQueries()
+                        && !context.stateObserver().isObserving()
+                ? new CompetingSearches(context, reduction)
+                : new BreadthFirstSearch(context, reduction);
     }
 
     /// Explores until no state is left, a violation is found or a limit is reached.

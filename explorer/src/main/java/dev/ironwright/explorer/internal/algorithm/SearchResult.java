@@ -123,6 +123,35 @@ public final class SearchResult {
                 mergedGoals);
     }
 
+    /// Returns this result with the goals, complete levels and total time of a breadth-first search
+    /// that ran before and after it.
+    SearchResult after(SearchResult levels) {
+        var extent =
+                new ExploredExtent(
+                        searchStatistics().withElapsed(levels.searchStatistics().elapsed()),
+                        exploredExtent.reachedLimit,
+                        exploredExtent.completedDepth,
+                        exploredExtent.cumulativeStateCounts);
+        return new SearchResult(
+                        transitionTables,
+                        claimMonitor,
+                        new FindingsWithPaths(findings, pathBuilder, searchOrder),
+                        searchTotals,
+                        extent,
+                        earlierGoalTraces)
+                .mergedWithEarlier(
+                        hasHungStep() ? Map.of() : levels.goalTraces(),
+                        levels.exploredExtent.completedDepth);
+    }
+
+    boolean hasViolationOrFailure() {
+        return findings.hasViolationOrFailure();
+    }
+
+    Optional<Limit> reachedLimit() {
+        return exploredExtent.reachedLimit;
+    }
+
     /// Sets the condition under which traces are no longer simplified if that takes long.
     void stopSimplifyingIf(BooleanSupplier isOverdue) {
         this.isOverdue = isOverdue;
@@ -260,7 +289,7 @@ public final class SearchResult {
 
     /// Returns true if a step of the model timed out. The hung thread still holds the lock on
     /// the transition tables, so callers must not use them.
-    private boolean hasHungStep() {
+    boolean hasHungStep() {
         return findings.modelFailure().stream()
                 .anyMatch(failure -> failure.modelError().kind() == Mistake.Kind.STEP_HANGS);
     }

@@ -31,8 +31,7 @@ record SlowPathFinder(SearchContext context, boolean isPartialOrderReduced) {
         var tables = context.transitionTables();
         if (verdict instanceof Verdict.Failed
                 || verdict.counterexample().isPresent()
-                || !tables.optimizations().enabled()
-                || context.plan().order() == Order.SYMBOLIC) {
+                || !tables.optimizations().enabled()) {
             return List.of();
         }
         boolean isMemoryFull =

@@ -17,11 +17,13 @@ import dev.ironwright.explorer.tables.LimitReachedException;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.model.Mistake;
 
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /// Symbolic search, which saturates where the model and the plan allow it.
 ///
@@ -39,7 +41,10 @@ final class SymbolicSearch implements SearchAlgorithm {
     private static final long MIN_SHORTENING_WORK_BUDGET = 1L << 27;
 
     /// The largest supported number of hosts, since all their channels are created up front.
-    private static final int MAX_HOSTS = 200;
+    static final int MAX_HOSTS = 200;
+
+    /// The work between two polls in the units of [SearchAllowance], which are four times as large.
+    private static final int ALLOWANCE_PER_POLL = SymbolicEngine.WORK_PER_POLL / 4;
 
     private final SearchContext context;
     private final Tables transitionTables;
@@ -49,6 +54,12 @@ final class SymbolicSearch implements SearchAlgorithm {
     private final BoundedSymbolicBfs levelSearch;
     private final long startNanos = System.nanoTime();
     private final Map<String, Trace> goalTraces = new LinkedHashMap<>();
+    private final ToLongFunction<BigInteger> maxWork;
+    private long work;
+
+    /// The most states so far, which a restart with another order does not lower.
+    private BigInteger coveredStates = BigInteger.ZERO;
+
     private SymbolicEngine engine;
     private volatile SymbolicRun currentRun;
     private boolean mayReorderHosts = true;
@@ -56,7 +67,9 @@ final class SymbolicSearch implements SearchAlgorithm {
     private Progress.Phase phase = Progress.Phase.INITIAL_STATES;
     private volatile boolean isFinished;
 
-    SymbolicSearch(SearchContext context) {
+    /// @param maxWork returns the work that a number of states justifies; see [SearchAllowance]
+    SymbolicSearch(SearchContext context, ToLongFunction<BigInteger> maxWork) {
+        this.maxWork = maxWork;
         this.context = context;
         transitionTables = context.transitionTables();
         if (transitionTables.hosts() > MAX_HOSTS) {
@@ -221,6 +234,11 @@ final class SymbolicSearch implements SearchAlgorithm {
     }
 
     private void throwIfLimitReached() {
+        work += ALLOWANCE_PER_POLL;
+        coveredStates = coveredStates.max(currentRun.progress().stateCount());
+        if (phase == Progress.Phase.SEARCH && work > maxWork.applyAsLong(coveredStates)) {
+            limits.markReached(Verdict.Limit.CANCELLED);
+        }
         if (!isWithinLimits()) {
             throw new LimitReachedException();
         }
@@ -250,6 +268,7 @@ final class SymbolicSearch implements SearchAlgorithm {
         var stateSpaceSize = observedRun.progress();
         return Census.of(
                 new Census.Symbolic(
+                        Order.SYMBOLIC,
                         stateSpaceSize.stateCount(),
                         stateSpaceSize.nodeCount(),
                         !observedRun.usesSaturation()),

@@ -3,6 +3,7 @@ package dev.ironwright.operations.check;
 import static dev.ironwright.reports.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Census;
+import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.PartialOrderUse;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Storage;
@@ -74,6 +75,11 @@ public final class SearchStatistics {
     }
 
     static void addReductions(Report report, DocumentBuilder out) {
+        if (report.census().symbolic().isPresent() && report.search() != report.plan().order()) {
+            out.addText(
+                    "search %s: It is faster for this model. Use --search breadth-first to count the depth and the generated states."
+                            .formatted(report.search().label()));
+        }
         var symmetryUse = report.symmetry();
         if (!symmetryUse.equals(SymmetryUse.NONE)) {
             out.addText(
@@ -111,7 +117,7 @@ public final class SearchStatistics {
         countTexts.add(
                 searchCounts
                         .symbolic()
-                        .map(it -> formatCount(it.nodes(), "diagram node"))
+                        .map(SearchStatistics::describeNodes)
                         .orElse(formatCount(searchCounts.generated()) + " generated"));
         if (searchCounts.queued() > 0) {
             countTexts.add(formatCount(searchCounts.queued()) + " left on the queue");
@@ -120,6 +126,12 @@ public final class SearchStatistics {
             countTexts.add("depth " + formatCount(searchCounts.depth()));
         }
         return countTexts;
+    }
+
+    private static String describeNodes(Census.Symbolic sets) {
+        return sets.search() == Order.HOST_SETS
+                ? formatCount(sets.nodes(), "node") + " of host sets"
+                : formatCount(sets.nodes(), "diagram node");
     }
 
     private static String describeCollisionRisk(Census searchCounts) {

@@ -26,7 +26,7 @@ public record StateSpaceEstimation(Instance instance, Plan searchPlan, boolean a
         if (searchPlan.maxTime().equals(Plan.Limits.NONE.time())) {
             searchPlan = searchPlan.withMaxTime(Duration.ofSeconds(10));
         }
-        if (searchPlan.order() == Order.SYMBOLIC) {
+        if (searchPlan.order() == Order.SYMBOLIC || searchPlan.order() == Order.HOST_SETS) {
             searchPlan = searchPlan.withOrder(Order.BREADTH_FIRST);
         }
     }

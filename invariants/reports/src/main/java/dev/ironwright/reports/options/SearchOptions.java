@@ -73,6 +73,10 @@ public final class SearchOptions {
                     CLUSTER_OPTION,
                     PARTITIONS_OPTION);
 
+    /// The options that select a search, or that need the states or counts of an explicit one.
+    private static final List<String> OPTIONS_FOR_SINGLE_STATES =
+            List.of("--search", "--goal", "--from", "--max-states", "--coverage");
+
     /// The default values, which are omitted from a command.
     private static final ImmutableMap<String, String> DEFAULT_VALUES =
             ImmutableMap.of(
@@ -157,6 +161,8 @@ public final class SearchOptions {
                         .withPartialOrder(enumOption("--por", Plan.PartialOrder.class))
                         .withRandomSearch(
                                 choiceOption(RANDOM_SEARCH_OPTION, ON_OFF_CHOICES).equals("on"))
+                        .withSelectedSets(
+                                OPTIONS_FOR_SINGLE_STATES.stream().noneMatch(this::hasOption))
                         .withStorage(storageSettings());
         plan = withLimits(plan);
         if (hasOption(NO_OPTIMIZATIONS_OPTION)) {
@@ -165,14 +171,22 @@ public final class SearchOptions {
         if (hasOption(CHECKPOINT_OPTION)) {
             requireBreadthFirst(CHECKPOINT_OPTION, plan);
         }
-        if (plan.order() == Order.SYMBOLIC && hasOption("--goal")) {
+        boolean searchesSets = plan.order() == Order.SYMBOLIC || plan.order() == Order.HOST_SETS;
+        if (plan.order() == Order.HOST_SETS && hasOption("--max-depth")) {
+            throw OptionException.conflictingOption(
+                    "--max-depth",
+                    "requires a search by levels",
+                    "--max-depth cannot be combined with --search host-sets",
+                    "Remove one of the two options.");
+        }
+        if (searchesSets && hasOption("--goal")) {
             throw OptionException.conflictingOption(
                     "--goal",
                     "requires an explicit search",
-                    "--goal cannot be combined with --search symbolic",
+                    "--goal cannot be combined with --search " + plan.order().label(),
                     "Remove --search, or select the goal with --property.");
         }
-        if (hasOption("--exact") && plan.order() != Order.SYMBOLIC) {
+        if (hasOption("--exact") && !searchesSets) {
             requireBreadthFirst("--exact", plan);
             plan = withoutAutomaticReductions(plan.withStorage(withExactIdentity(plan.storage())));
         }

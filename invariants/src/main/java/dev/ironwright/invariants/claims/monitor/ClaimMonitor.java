@@ -179,6 +179,11 @@ public final class ClaimMonitor implements Monitor {
     }
 
     @Override
+    public Monitor newMonitor(Tables tables) {
+        return new ClaimMonitor(tables);
+    }
+
+    @Override
     public List<List<ClaimQuery>> queries(ClaimQuery.Kind queryKind) {
         var claimIndices =
                 switch (queryKind) {

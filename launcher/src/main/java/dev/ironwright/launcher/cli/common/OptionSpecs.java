@@ -142,8 +142,8 @@ public final class OptionSpecs {
         return choiceOption(
                 "--search",
                 Order.labels(),
-                "the search algorithm; symbolic stores sets of states as decision",
-                "diagrams, which suits large models of loosely coupled hosts");
+                "the search algorithm; without it, a large breadth-first search",
+                "gives way to host-sets or symbolic where they are faster");
     }
 
     public static OptionSpec formatOption() {

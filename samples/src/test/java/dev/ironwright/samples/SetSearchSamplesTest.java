@@ -22,9 +22,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Tests symbolic search on the samples and their seeded bugs.
-class SymbolicSamplesTest {
+/// Tests symbolic search and host sets on the samples and their seeded bugs.
+class SetSearchSamplesTest {
     private static final Plan SYMBOLIC = Plan.DEFAULT.withOrder(Order.SYMBOLIC);
+
+    /// No breadth-first search replaces the findings of this plan.
+    private static final Plan HOST_SETS = Plan.DEFAULT.withOrder(Order.HOST_SETS).withMany(1);
 
     private static Instance instance(Loaded loaded) {
         return loaded.model()
@@ -44,29 +47,31 @@ class SymbolicSamplesTest {
                 "single-copy-register",
                 "two-phase-commit"
             })
-    void symbolicAndExplicitSearchAgreeOnSmallSamples(String name) {
-        assertSameResult(name);
+    void searchesAgreeOnSmallSamples(String name) {
+        assertSameResult(name, SYMBOLIC, HOST_SETS);
     }
 
     @Tag("long")
     @ParameterizedTest
     @MethodSource("samples")
-    void symbolicAndExplicitSearchAgreeOnAllSamples(String name) {
-        assertSameResult(name);
+    void searchesAgreeOnAllSamples(String name) {
+        assertSameResult(name, SYMBOLIC, HOST_SETS);
     }
 
-    private static void assertSameResult(String name) {
+    private static void assertSameResult(String name, Plan... plans) {
         var instance = instance(Loader.load(name));
         var explicit = SeededBugsTest.check(instance, Plan.DEFAULT);
-        var symbolic = SeededBugsTest.check(instance, SYMBOLIC);
+        for (var plan : plans) {
+            var report = SeededBugsTest.check(instance, plan);
 
-        assertEquals(
-                SeededBugsTest.formatVerdict(explicit), SeededBugsTest.formatVerdict(symbolic));
-        if (explicit.exploredAll()) {
-            assertEquals(explicit.census().distinct(), symbolic.census().distinct());
-            assertEquals(explicit.remarks().edge(), symbolic.remarks().edge());
+            assertEquals(
+                    SeededBugsTest.formatVerdict(explicit), SeededBugsTest.formatVerdict(report));
+            if (explicit.exploredAll()) {
+                assertEquals(explicit.census().distinct(), report.census().distinct());
+                assertEquals(explicit.remarks().edge(), report.remarks().edge());
+            }
+            SymmetricSamplesTest.assertTracesAreValid(report);
         }
-        SymmetricSamplesTest.assertTracesAreValid(symbolic);
     }
 
     static Stream<String> variants() {
@@ -77,9 +82,20 @@ class SymbolicSamplesTest {
     @ParameterizedTest
     @MethodSource("variants")
     void symbolicSearchFindsEverySeededSafetyBug(String modelName) {
+        assertFindsBug(modelName, SYMBOLIC);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("variants")
+    void hostSetsFindEverySeededSafetyBug(String modelName) {
+        assertFindsBug(modelName, HOST_SETS);
+    }
+
+    private static void assertFindsBug(String modelName, Plan plan) {
         var loaded = Loader.load(modelName);
         var expected = loaded.variant().flatMap(Variant::expect).orElseThrow();
-        var report = SeededBugsTest.check(instance(loaded), SYMBOLIC);
+        var report = SeededBugsTest.check(instance(loaded), plan);
 
         if (expected.startsWith("liveness") || expected.equals("holds-within")) {
             assertEquals("holds", SeededBugsTest.formatVerdict(report));
@@ -110,6 +126,19 @@ class SymbolicSamplesTest {
                 SeededBugsTest.check(instance(Loader.load(modelName)).with(bound, value), SYMBOLIC);
 
         assertEquals(new Verdict.Holds(), report.verdict());
+        assertEquals(states, report.census().distinct());
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({"iron-rsl:large, 48493812", "iron-rsl:full-view-change, 968848996"})
+    void hostSetsAreSelectedForLargeModels(String modelName, long states) {
+        var report =
+                SeededBugsTest.check(
+                        instance(Loader.load(modelName)), Plan.DEFAULT.withSelectedSets(true));
+
+        assertEquals(new Verdict.Holds(), report.verdict());
+        assertEquals(Order.HOST_SETS, report.search());
         assertEquals(states, report.census().distinct());
     }
 }

@@ -1,8 +1,7 @@
-package dev.ironwright.explorer.symbolic;
+package dev.ironwright.explorer.internal.trace;
 
 import com.google.common.primitives.ImmutableIntArray;
 
-import dev.ironwright.explorer.internal.trace.PathBuilder;
 import dev.ironwright.explorer.search.InitialStateFilter;
 import dev.ironwright.explorer.search.SearchContext;
 import dev.ironwright.explorer.search.SearchFindings;
@@ -22,9 +21,9 @@ import java.util.function.Consumer;
 
 /// Expands the states of single paths with an ordinary [SearchWorker].
 ///
-/// Symbolic search only nominates paths. Every violation, deadlock, goal and error is found
+/// A search over sets of states only nominates paths. Every violation, deadlock, goal and error is found
 /// here, by the code of the explicit search.
-final class PathReplayer implements StateSink {
+public final class PathReplayer implements StateSink {
     private final SearchContext context;
     private final Tables transitionTables;
     private final SearchFindings findings;
@@ -35,13 +34,13 @@ final class PathReplayer implements StateSink {
     private final BitSet expandedStates = new BitSet();
 
     /// The predecessor of each state or -1, and the index of the transition or initial state.
-    private final IntList predecessorIds = new IntList();
+    private final List<Integer> predecessorIds = new ArrayList<>();
 
-    private final IntList transitionIndexes = new IntList();
+    private final List<Integer> transitionIndexes = new ArrayList<>();
 
     /// @param initialStates the initial states, which must be added before [#checkInitialStates]
     ///     is called
-    PathReplayer(SearchContext context, List<int[]> initialStates) {
+    public PathReplayer(SearchContext context, List<int[]> initialStates) {
         this.context = context;
         this.initialStates = initialStates;
         transitionTables = context.transitionTables();
@@ -56,12 +55,12 @@ final class PathReplayer implements StateSink {
         worker.assumeUncheckedParents();
     }
 
-    SearchFindings findings() {
+    public SearchFindings findings() {
         return findings;
     }
 
     /// Checks the initial states, and reports each distinct one.
-    void checkInitialStates(Consumer<int[]> onAdmitted, Consumer<int[]> onPruned) {
+    public void checkInitialStates(Consumer<int[]> onAdmitted, Consumer<int[]> onPruned) {
         var filter =
                 new InitialStateFilter(
                         transitionTables,
@@ -90,7 +89,7 @@ final class PathReplayer implements StateSink {
     ///
     /// @param continuesAfterFinding whether to continue if there already is a finding
     /// @return the number of the last state that was reached
-    long replayPath(List<int[]> path, boolean continuesAfterFinding) {
+    public long replayPath(List<int[]> path, boolean continuesAfterFinding) {
         long lastStateId = -1;
         for (var state : path) {
             var stateId = stateIds.get(stateKey(state));
@@ -124,7 +123,7 @@ final class PathReplayer implements StateSink {
     }
 
     /// Returns the paths to the states that the findings refer to.
-    PathBuilder pathsToFindings() {
+    public PathBuilder pathsToFindings() {
         return new PathBuilder(transitionTables, this::transitionIndexesTo, initialStates);
     }
 

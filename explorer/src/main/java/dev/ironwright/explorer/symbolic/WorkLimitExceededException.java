@@ -1,4 +1,0 @@
-package dev.ironwright.explorer.symbolic;
-
-/// Ends an attempt that has used up the work allotted to it.
-final class WorkLimitExceededException extends RuntimeException {}
