@@ -28,7 +28,7 @@ final class LocalGraph {
     private final LocalGraphs graphs;
     private final int part;
     private final IdVector context;
-    private final Map<Integer, Vertex> vertices = new HashMap<>();
+    private final Vertex.Table vertices = new Vertex.Table();
     private final Map<Exit, Exit> exits = new HashMap<>();
     private final Map<LocalSet, LocalSet> closures = new HashMap<>();
     private final Map<LocalSet, Steps> stepsBySet = new HashMap<>();
@@ -58,21 +58,6 @@ final class LocalGraph {
     /// A state in which the model throws an exception.
     record Failure(int state, Mistake mistake) {}
 
-    private static final class Vertex {
-        final int state;
-        final List<Vertex> silentTargets = new ArrayList<>(2);
-        final List<Edge> exitEdges = new ArrayList<>(0);
-        boolean isEvaluated;
-        boolean progresses;
-        @Nullable Mistake mistake;
-        int mark;
-
-        Vertex(int state) {
-            this.state = state;
-        }
-    }
-
-    private record Edge(Exit exit, int target) {}
 
     LocalGraph(LocalGraphs graphs, int part, IdVector context) {
         this.graphs = graphs;
@@ -99,7 +84,7 @@ final class LocalGraph {
         int mark = ++lastMark;
         var queue = new ArrayList<Vertex>(seeds.size());
         for (int i = 0; i < seeds.size(); i++) {
-            var seed = vertexOf(seeds.stateAt(i));
+            var seed = vertices.get(seeds.stateAt(i));
             seed.mark = mark;
             queue.add(seed);
             visitor.accept(seed, seed);
@@ -132,7 +117,7 @@ final class LocalGraph {
     synchronized int sourceOf(LocalSet states, Exit exit, int target) {
         return IntStream.range(0, states.size())
                 .map(states::stateAt)
-                .filter(it -> evaluated(vertexOf(it)).exitEdges.contains(new Edge(exit, target)))
+                .filter(it -> evaluated(vertices.get(it)).hasExit(exit, target))
                 .findFirst()
                 .orElseThrow();
     }
@@ -153,15 +138,10 @@ final class LocalGraph {
         var stuck = new LocalSet.Builder();
         Failure failure = null;
         for (int i = 0; i < states.size(); i++) {
-            var source = evaluated(vertexOf(states.stateAt(i)));
-            for (var edge : source.exitEdges) {
-                movesByExit
-                        .computeIfAbsent(edge.exit, _ -> new LocalSet.Builder())
-                        .addMove(LocalSet.move(source.state, edge.target));
-            }
+            var source = evaluated(vertices.get(states.stateAt(i)));
+            for (int edge = 0; edge < source.exits.length; edge++) { movesByExit .computeIfAbsent(source.exits[edge], _ -> new LocalSet.Builder()) .addMove(LocalSet.move(source.state, source.exitTargets[edge])); }
             if (graphs.keepsMoves) {
-                source.silentTargets.forEach(
-                        it -> silentMoves.addMove(LocalSet.move(source.state, it.state)));
+                for (var target : source.silentTargets) { silentMoves.addMove(LocalSet.move(source.state, target.state)); }
             }
             if (source.mistake != null) {
                 failure = new Failure(source.state, source.mistake);
@@ -187,9 +167,6 @@ final class LocalGraph {
                 graphs.intern(graphs.keepsMoves ? collectedMoves : new LocalSet.Builder()));
     }
 
-    private Vertex vertexOf(int state) {
-        return vertices.computeIfAbsent(state, Vertex::new);
-    }
 
     private Vertex evaluated(Vertex vertex) {
         if (!vertex.isEvaluated) {
@@ -241,12 +218,9 @@ final class LocalGraph {
             int target = graphs.parts.stateIn(successor.state(), part);
             var exit = exitOf(successor, target);
             if (exit != null) {
-                vertex.exitEdges.add(new Edge(exit, target));
+                vertex.addExit(exit, target);
             } else {
-                var next = target == vertex.state ? vertex : vertexOf(target);
-                if (!vertex.silentTargets.contains(next)) {
-                    vertex.silentTargets.add(next);
-                }
+                vertex.addSilentTarget(vertices.get(target));
             }
         }
     }

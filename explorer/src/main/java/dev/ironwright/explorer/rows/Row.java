@@ -40,7 +40,12 @@ public final class Row {
     /// How many bundles are sent; their channels' slots and their ids follow in pairs.
     public static final int SENDS = 5;
 
-    public final int id;
+    // Most rows have no transition, and the collector would copy five empty arrays for each.
+private static final int[] NO_INTS = {};
+private static final long[] NO_LONGS = {};
+private static final Event[] NO_EVENTS = {};
+
+public final int id;
     public final int host;
     public final int channel;
 
@@ -92,10 +97,10 @@ public final class Row {
         again = builder.isRebuilt;
         wasReused = again;
         size = builder.transitionCount;
-        code = Arrays.copyOf(builder.encodedTransitions, builder.encodedLength);
-        start = Arrays.copyOf(builder.transitionOffsets, size);
-        delta = Arrays.copyOf(builder.fingerprintDeltas, size);
-        events = Arrays.copyOf(builder.events, size);
+        code = size == 0 ? NO_INTS : Arrays.copyOf(builder.encodedTransitions, builder.encodedLength);
+start = size == 0 ? NO_INTS : Arrays.copyOf(builder.transitionOffsets, size);
+delta = size == 0 ? NO_LONGS : Arrays.copyOf(builder.fingerprintDeltas, size);
+events = size == 0 ? NO_EVENTS : Arrays.copyOf(builder.events, size);
         skipped = builder.disabledActionResults.toArray(new LocalCell[0]);
         cells = List.copyOf(builder.actionResults);
         blocked = List.of();
@@ -155,7 +160,7 @@ public final class Row {
     }
 
     private int[] findChangingTransitions() {
-        var transitionIndexes = new int[size];
+        var transitionIndexes = size == 0 ? NO_INTS : new int[size];
         int changingCount = 0;
         for (int transitionIndex = 0; transitionIndex < size; transitionIndex++) {
             if (writesStateVector(transitionIndex) || hasStateDependentDelta(transitionIndex)) {
