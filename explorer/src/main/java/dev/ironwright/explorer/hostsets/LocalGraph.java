@@ -58,7 +58,6 @@ final class LocalGraph {
     /// A state in which the model throws an exception.
     record Failure(int state, Mistake mistake) {}
 
-
     LocalGraph(LocalGraphs graphs, int part, IdVector context) {
         this.graphs = graphs;
         this.part = part;
@@ -139,9 +138,15 @@ final class LocalGraph {
         Failure failure = null;
         for (int i = 0; i < states.size(); i++) {
             var source = evaluated(vertices.get(states.stateAt(i)));
-            for (int edge = 0; edge < source.exits.length; edge++) { movesByExit .computeIfAbsent(source.exits[edge], _ -> new LocalSet.Builder()) .addMove(LocalSet.move(source.state, source.exitTargets[edge])); }
+            for (int edge = 0; edge < source.exits.length; edge++) {
+                movesByExit
+                        .computeIfAbsent(source.exits[edge], _ -> new LocalSet.Builder())
+                        .addMove(LocalSet.move(source.state, source.exitTargets[edge]));
+            }
             if (graphs.keepsMoves) {
-                for (var target : source.silentTargets) { silentMoves.addMove(LocalSet.move(source.state, target.state)); }
+                for (var target : source.silentTargets) {
+                    silentMoves.addMove(LocalSet.move(source.state, target.state));
+                }
             }
             if (source.mistake != null) {
                 failure = new Failure(source.state, source.mistake);
@@ -166,7 +171,6 @@ final class LocalGraph {
                 graphs.intern(targets),
                 graphs.intern(graphs.keepsMoves ? collectedMoves : new LocalSet.Builder()));
     }
-
 
     private Vertex evaluated(Vertex vertex) {
         if (!vertex.isEvaluated) {

@@ -83,7 +83,9 @@ final class Vertex {
         private int indexOf(int state) {
             int mask = entries.length - 1;
             int index = (state * 0x9E3779B9) >>> Integer.numberOfLeadingZeros(mask);
-            for (var entry = entries[index]; entry != null && entry.state != state; entry = entries[index]) {
+            for (var entry = entries[index];
+                    entry != null && entry.state != state;
+                    entry = entries[index]) {
                 index = (index + 1) & mask;
             }
             return index;

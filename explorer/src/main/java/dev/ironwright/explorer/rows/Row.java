@@ -41,11 +41,11 @@ public final class Row {
     public static final int SENDS = 5;
 
     // Most rows have no transition, and the collector would copy five empty arrays for each.
-private static final int[] NO_INTS = {};
-private static final long[] NO_LONGS = {};
-private static final Event[] NO_EVENTS = {};
+    private static final int[] NO_INTS = {};
+    private static final long[] NO_LONGS = {};
+    private static final Event[] NO_EVENTS = {};
 
-public final int id;
+    public final int id;
     public final int host;
     public final int channel;
 
@@ -97,10 +97,13 @@ public final int id;
         again = builder.isRebuilt;
         wasReused = again;
         size = builder.transitionCount;
-        code = size == 0 ? NO_INTS : Arrays.copyOf(builder.encodedTransitions, builder.encodedLength);
-start = size == 0 ? NO_INTS : Arrays.copyOf(builder.transitionOffsets, size);
-delta = size == 0 ? NO_LONGS : Arrays.copyOf(builder.fingerprintDeltas, size);
-events = size == 0 ? NO_EVENTS : Arrays.copyOf(builder.events, size);
+        code =
+                size == 0
+                        ? NO_INTS
+                        : Arrays.copyOf(builder.encodedTransitions, builder.encodedLength);
+        start = size == 0 ? NO_INTS : Arrays.copyOf(builder.transitionOffsets, size);
+        delta = size == 0 ? NO_LONGS : Arrays.copyOf(builder.fingerprintDeltas, size);
+        events = size == 0 ? NO_EVENTS : Arrays.copyOf(builder.events, size);
         skipped = builder.disabledActionResults.toArray(new LocalCell[0]);
         cells = List.copyOf(builder.actionResults);
         blocked = List.of();

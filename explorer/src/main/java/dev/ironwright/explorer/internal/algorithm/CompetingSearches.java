@@ -8,6 +8,7 @@ import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Verdict.Limit;
+import dev.ironwright.explorer.internal.algorithm.SearchAllowance.Terms;
 import dev.ironwright.explorer.search.SearchContext;
 import dev.ironwright.explorer.tables.Tables;
 
@@ -148,7 +149,8 @@ final class CompetingSearches implements SearchAlgorithm {
             search.takeTurn(_ -> Long.MAX_VALUE, 0);
         } else {
             search.takeTurn(
-                    states -> Math.min(maxWork, allowance.maxWorkFor(states)), minStatesToCheck());
+                    states -> Math.min(maxWork, allowance.maxWorkFor(Terms.HOST_SETS, states)),
+                    minStatesToCheck());
         }
         var limit = search.reachedLimit();
         if (search.isDecided() || isForced()) {
@@ -180,7 +182,9 @@ final class CompetingSearches implements SearchAlgorithm {
         }
         workAtNextSymbolicTrial = SYMBOLIC_TRIAL_FACTOR * (double) allowance.totalWork();
         var trialContext = contextFor(new Tables(instance, plan.optimizations()), Order.SYMBOLIC);
-        try (var search = new SymbolicSearch(trialContext, allowance::maxWorkFor)) {
+        try (var search =
+                new SymbolicSearch(
+                        trialContext, states -> allowance.maxWorkFor(Terms.SYMBOLIC, states))) {
             var result = search.run();
             if (result.hasViolationOrFailure() || result.reachedLimit().isEmpty()) {
                 decided = result;

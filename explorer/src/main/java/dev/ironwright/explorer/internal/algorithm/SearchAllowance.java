@@ -16,13 +16,20 @@ final class SearchAllowance {
 
     private static final int WORK_PER_STATE = 4;
     private static final int WORK_PER_CLAIM_TUPLE = 6;
-    private static final int SHARE_DIVISOR = 64;
 
     /// The first nodes have small sets, so a shorter trial would show no gain.
     private static final int MIN_WORK = 20_000;
 
-    /// The factor by which a search must be cheaper than the best other one to keep running.
-    private static final int MIN_GAIN = 3;
+    /// The terms on which one kind of search competes.
+    ///
+    /// @param share the fraction of the others' work that it gets in any case
+    /// @param minGain the factor by which it must be cheaper than the best other one to keep running
+    record Terms(double share, double minGain) {
+        static final Terms HOST_SETS = new Terms(1.0 / 64, 3);
+
+        /// Saturation starts slowly, and reports its states only at the end of a round.
+        static final Terms SYMBOLIC = new Terms(1.0 / 8, 2);
+    }
 
     private final long minStatesToCheck;
     private final double workPerUncheckedState;
@@ -69,7 +76,7 @@ final class SearchAllowance {
     }
 
     /// Returns the work that a search may have spent when it has covered the given states.
-    long maxWorkFor(BigInteger coveredStates) {
+    long maxWorkFor(Terms terms, BigInteger coveredStates) {
         double states = coveredStates.doubleValue();
         double earningStates =
                 Math.min(states, Math.max(statesBeforeSymmetry, states / symmetryGain));
@@ -77,7 +84,6 @@ final class SearchAllowance {
                 states < minStatesToCheck
                         ? Math.min(workPerUncheckedState, workPerState)
                         : workPerState;
-        return (long)
-                (MIN_WORK + (double) totalWork / SHARE_DIVISOR + earningStates * price / MIN_GAIN);
+        return (long) (MIN_WORK + terms.share * totalWork + earningStates * price / terms.minGain);
     }
 }
