@@ -1,5 +1,6 @@
 package dev.ironwright.launcher;
 
+import java.util.ArrayList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,7 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// End-to-end tests of `--search symbolic`.
+/// End-to-end tests of symbolic search and host sets.
 class SymbolicCheckTest {
     private static final String COUNTERS =
             """
@@ -40,7 +41,30 @@ class SymbolicCheckTest {
     }
 
     @Test
-    void jsonOfSymbolicSearchHasNullForStatisticsThatNeedExplicitSearch() {
+void plainCheckSelectsHostSetsUnlessAnOptionNeedsSingleStates() throws IOException {
+var model = counters("Many counters.\nset: hosts=6\n") + ":wide";
+var selected = Run.of("check", model, "--format", "json").json();
+
+assertEquals("host-sets", selected.get("search").getAsString());
+assertEquals(1_000_000, selected.get("distinctStates").getAsLong());
+assertTrue(selected.get("depth").isJsonNull());
+for (var option : List.of(List.of("--search", "breadth-first"), List.of("--coverage"))) {
+var options = new ArrayList<>(List.of("check", model, "--format", "json"));
+options.addAll(option);
+var explicit = Run.of(options.toArray(String[]::new)).json();
+assertEquals("breadth-first", explicit.get("search").getAsString());
+assertEquals(1_000_000, explicit.get("distinctStates").getAsLong());
+}
+}
+
+@Test
+void hostSetsRejectADepthLimit() {
+var run = Run.of("check", "lock", "--search", "host-sets", "--max-depth", "3");
+
+assertTrue(run.exit() != 0 && run.unwrappedErr().contains("--max-depth cannot be combined with --search host-sets"), run.err());
+}
+
+@Test void jsonOfSymbolicSearchHasNullForStatisticsThatNeedExplicitSearch() {
         var json =
                 Run.of(
                                 "check",

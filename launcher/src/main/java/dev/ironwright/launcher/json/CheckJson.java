@@ -24,7 +24,8 @@ import java.util.Optional;
 /// @param violations With `--keep-going`, this lists every violation.
 /// @param undecided These liveness claims and goals were left undecided, because the check
 ///     ended early or was symbolic.
-/// @param diagramNodes After a symbolic search, this is the size of its decision diagram.
+/// @param diagramNodes After a symbolic search, this is the size of its decision diagram. After
+///     a search by host sets, it is the number of nodes.
 /// @param symbolicTrial This is null unless a trial recommends symbolic search.
 /// @param slowPaths These are the causes of a slow search. The key is present only if the
 ///     report names any.

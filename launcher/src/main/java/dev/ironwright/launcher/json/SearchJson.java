@@ -26,8 +26,8 @@ import java.util.Optional;
 /// @param model This is the name of the model, as it was given on the command line. It is null
 ///     if none was given.
 /// @param bounds The keys are the model's bounds, and each has its typed value.
-/// @param search This is the search algorithm, as `--search` names it. It is null if no search
-///     started.
+/// @param search This is the search that gave the result, as `--search` names it. It is null if
+///     no search started.
 /// @param partialOrder Partial-order reduction was `on` or `off`.
 /// @param partialOrderWhy This is the reason for that setting.
 /// @param refinement If a refinement is violated, this maps the trace to the specification.
@@ -58,12 +58,12 @@ record SearchJson(
         @Nullable JsonObject trace)
         implements Json.InlinedSection {
 
-    /// @param distinctStates The search found this number of distinct states. In a symbolic
-    ///     search, it can exceed 64 bits.
+    /// @param distinctStates The search found this number of distinct states. In a search
+///     over sets of states, it can exceed 64 bits.
     /// @param generatedStates The search generated this number of states, including
-    ///     duplicates. It is null in a symbolic search.
-    /// @param depth The search reached this depth. It is null if a symbolic search did not
-    ///     proceed level by level.
+    ///     duplicates. It is null in a search over sets of states.
+    /// @param depth The search reached this depth. It is null if a search over sets of states
+///     did not proceed level by level.
     /// @param symmetry Symmetry reduction was `on` or `off`.
     /// @param symmetryWhy This is the reason for that setting.
     /// @param hostSteps This is the number of evaluations of `step`, which can vary between
@@ -73,9 +73,10 @@ record SearchJson(
     /// @param collisionProbability This is the risk that two states had the same fingerprint.
     /// @param exact This is true if the search compared whole states instead of fingerprints.
     /// @param memoryBytes The search used this number of bytes of memory in total.
-    /// @param setBytes The visited states took this number of bytes. It is null in a symbolic
-    ///     search.
-    /// @param queueBytes The queue took this number of bytes. It is null in a symbolic search.
+    /// @param setBytes The visited states took this number of bytes. It is null in a search over
+///     sets of states.
+/// @param queueBytes The queue took this number of bytes. It is null in a search over sets of
+///     states.
     /// @param diskBytes The search used this number of bytes on disk.
     record SearchStatisticsJson(
             BigInteger distinctStates,

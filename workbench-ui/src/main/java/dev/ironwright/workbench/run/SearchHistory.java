@@ -10,7 +10,7 @@ public final class SearchHistory {
 
     /// The search statistics at one point in time.
     ///
-    /// @param isExplicitSearch false for a symbolic search, which has no queue or depth to plot
+    /// @param isExplicitSearch false for a search over sets, which has no queue or depth to plot
     public record Sample(
             double elapsedSeconds,
             long distinctStateCount,

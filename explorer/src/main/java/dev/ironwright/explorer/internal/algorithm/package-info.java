@@ -10,6 +10,9 @@
 /// between chunks: `SuccessorPathSelector` switches their encoding, and `CheckpointSaver`
 /// writes a checkpoint. `SearchLimits` records why a search stopped, so that an incomplete one
 /// never counts as complete, and `SearchResult` derives the verdict and the traces.
+///
+/// `CompetingSearches` pauses a breadth-first search between levels to give turns to the
+/// searches over sets of states, `HostSetSearch` and `SymbolicSearch`.
 @NullMarked
 package dev.ironwright.explorer.internal.algorithm;
 

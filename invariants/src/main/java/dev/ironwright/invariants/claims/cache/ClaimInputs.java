@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 
-/// Determines the inputs of a claim or an abstraction function for symbolic search,
+/// Determines the inputs of a claim or an abstraction function for a search over sets,
 /// optionally restricted to the fields that it has read so far.
 ///
 /// Claims are pure. If an evaluation reads only the recorded fields, all values that agree in

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
-/// Creates the queries with which symbolic search evaluates one claim: one for each
+/// Creates the queries with which a search over sets evaluates one claim: one for each
 /// assignment of hosts to its components. A packet component is assigned the host that sent
 /// the packet.
 public final class ClaimQueries {
