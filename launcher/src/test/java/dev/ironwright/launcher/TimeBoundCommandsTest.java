@@ -69,7 +69,7 @@ class TimeBoundCommandsTest {
                 run,
                 0,
                 "the clock of `host.id()` reads at most `bounds.period()`",
-                "apply from the start: Prompt: The bell is prompt.",
+                "Assumed time limits: Prompt: The bell is prompt.",
                 "`bounds.period` for an enabled fair action");
         assertFalse(run.out().contains("from some point on"), run::toString);
         var json = Run.of("prove", write(BELL), "--property", "InTime", "--format", "json");

@@ -143,7 +143,7 @@ public record LivenessSection(ProofFindings findings) {
     static void addAssumptions(List<ClaimType> assumptions, DocumentBuilder out) {
         var timeLimits =
                 Values.filter(assumptions, it -> it.is(Timely.class) || it.is(LimitedSkew.class));
-        addAssumptions("Assumed time limits, which apply from the start", timeLimits, out);
+        addAssumptions("Assumed time limits", timeLimits, out);
         addAssumptions(
                 "Assumed to hold from some point on",
                 Values.filter(assumptions, it -> !timeLimits.contains(it)),

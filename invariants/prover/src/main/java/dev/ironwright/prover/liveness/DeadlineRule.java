@@ -39,7 +39,8 @@ import java.util.function.Supplier;
 /// A state is *urgent* if work is pending, and the helpful step's whole time limit no longer fits
 /// before the due tick. Work never starts out urgent. So each run of urgent states follows a state
 /// in which the limit did fit. Since that state, one helpful step has been enabled and not taken,
-/// and the due tick has not fallen. Therefore the clock has not passed it.
+/// and the due tick has not fallen. Therefore the clock has not passed it. If synchrony began only
+/// later, the wait counts from a reading of at most its start, so the limit must fit after that too.
 final class DeadlineRule {
     private static final String POSTPONE = "make `due()` later";
     private static final String CHANGE_STEP =
@@ -51,6 +52,7 @@ final class DeadlineRule {
     private final SymbolicState state;
     private final TemporalClaim claim;
     private final TemporalClaim limits;
+    private final SynchronyStart start;
 
     DeadlineRule(Queries queries, SymbolicFairness fairness) {
         this.queries = queries;
@@ -61,6 +63,7 @@ final class DeadlineRule {
         limits =
                 new TemporalClaim(
                         system, Iterables.getOnlyElement(claim.type().timeLimits()), Map.of());
+        start = new SynchronyStart(system, limits.type());
     }
 
     /// The clock of an unknown host stays at 0, so it would meet every deadline.
@@ -96,15 +99,7 @@ final class DeadlineRule {
         var fairStep = helpful.fairStep();
         rejectUnrelatedReadings(fairStep);
         var obligations = new ArrayList<Obligation>();
-        obligations.add(
-                new Obligation(
-                        "the period and the delay are positive",
-                        "require that in the `holds()` of " + limits.type().name(),
-                        true,
-                        () ->
-                                or(
-                                        less(limit("period"), Terms.ONE),
-                                        less(limit("delay"), Terms.ONE))));
+        obligations.addAll(limitsAreUsable());
         obligations.add(
                 new Obligation(
                         "it leaves enough time initially",
@@ -144,6 +139,20 @@ final class DeadlineRule {
                             () -> queries.anyStep(name, step -> misses(helpful, step))));
         }
         return obligations;
+    }
+
+    private List<Obligation> limitsAreUsable() {
+        var remedy = "require that in the `holds()` of " + limits.type().name();
+        return List.of(
+                new Obligation(
+                        "the period and the delay are positive",
+                        remedy,
+                        true,
+                        () ->
+                                or(
+                                        less(limit("period"), Terms.ONE),
+                                        less(limit("delay"), Terms.ONE))),
+                new Obligation("`start()` does not throw", remedy, true, start::fails));
     }
 
     /// A `@Now` reading is unrelated to the ticks of the clocks that a setup declares.
@@ -243,7 +252,7 @@ final class DeadlineRule {
 
     private Term hasTime(HelpfulStep helpful, SymbolicState at) {
         var limit = limit(helpful instanceof HelpfulStep.OfHost ? "period" : "delay");
-        return atMost(Terms.plus(system.tickOf(at, clock(at)), limit), due(at));
+        return atMost(Terms.plus(start.notBefore(system.tickOf(at, clock(at))), limit), due(at));
     }
 
     private Term limit(String method) {

@@ -204,9 +204,20 @@ public final class Queries {
                         title, assumed, Instantiation.expandSmallRanges(goal), Effort.MATCHING);
     }
 
-    /// Returns the condition that a step can go in a way that satisfies a condition.
+    /// Returns the condition that a step can go in a way that satisfies a condition, and that the
+    /// claim's time limits allow.
     Term anyStep(String stepName, Function<SymbolicStep, Term> condition) {
-        return invariants.stepsFrom.apply(stepName).anyMatch(condition);
+        return invariants
+                .stepsFrom
+                .apply(stepName)
+                .anyMatch(step -> Failures.and(condition.apply(step), () -> isAllowed(step)));
+    }
+
+    private Term isAllowed(SymbolicStep step) {
+        return and(
+                Values.map(
+                        claim.type().timeLimits(),
+                        it -> new SynchronyStart(system, it).allows(state, step)));
     }
 
     /// Shows that a condition is false for each of the steps, as far as the facts allow them.

@@ -76,7 +76,7 @@ public final class SymbolicFairness {
     private final List<FairStep> fairSteps = new ArrayList<>();
     private final AssumedConstraints constraints;
 
-    /// The [FairOnly] assumptions.
+    /// The [FairOnly] assumptions, and the time limits that lose packets.
     private final List<ClaimType> limits;
 
     public SymbolicFairness(TransitionSystem system) {
@@ -93,7 +93,7 @@ public final class SymbolicFairness {
         settings.values().stream().distinct().forEach(this::add);
     }
 
-    /// Returns the fairness of only the hosts and packets that these [FairOnly] assumptions select.
+    /// Returns the fairness of only the hosts and packets that these assumptions leave fair.
     public SymbolicFairness limitedBy(List<ClaimType> assumptions) {
         return new SymbolicFairness(system, settings, assumptions);
     }
@@ -220,20 +220,30 @@ public final class SymbolicFairness {
         return or(declares("fairLoss"), truth(!layout.network().loses()));
     }
 
-    /// Returns the [FairOnly] assumptions that limit this fairness.
+    /// Returns the assumptions that limit this fairness.
     List<ClaimType> limits() {
         return limits;
     }
 
     /// Returns true only if the receipt of a packet is fair.
     public Term isDelivered(Value packet) {
-        return and(keepsRunning(packet.field(1)), isWithinLimits("delivers", packet));
+        return and(keepsRunning(packet.field(1)), mustArrive(packet));
+    }
+
+    private Term mustArrive(Value packet) {
+        var losses = Values.filter(limits, SynchronyStart::losesPackets);
+        return and(
+                isWithinLimits("delivers", packet),
+                not(or(Values.map(losses, it -> new SynchronyStart(system, it).mayLose(packet)))));
     }
 
     private Term isWithinLimits(String method, Value subject) {
         var evaluator = system.evaluator();
         var conditions = new ArrayList<Term>();
-        for (var limit : Values.filter(limits, it -> implementsItself(it.record(), method))) {
+        for (var limit :
+                Values.filter(
+                        limits,
+                        it -> it.is(FairOnly.class) && implementsItself(it.record(), method))) {
             var bounds = Values.map(limit.components(), _ -> system.domains().bounds());
             var instance = evaluator.construct(limit.record(), bounds);
             conditions.add(
@@ -385,7 +395,7 @@ public final class SymbolicFairness {
                 ? keepsRunning(step.host())
                 : and(
                         keepsRunning(step.host()),
-                        isWithinLimits("delivers", step.received()),
+                        mustArrive(step.received()),
                         canArrive(fairStep, state, step.received()));
     }
 
@@ -429,7 +439,7 @@ public final class SymbolicFairness {
                                         step ->
                                                 and(
                                                         Equality.of(step.received(), head),
-                                                        isWithinLimits("delivers", head),
+                                                        mustArrive(head),
                                                         StepChanges.changes(
                                                                 system, state, step)))));
     }

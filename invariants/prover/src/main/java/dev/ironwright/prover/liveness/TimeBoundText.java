@@ -26,8 +26,18 @@ public record TimeBoundText(Methods methods) {
     public String limitsOf(ClaimType assumption) {
         var period = methods.resultTextOf(assumption.record(), Timely.class, "period");
         var delay = methods.resultTextOf(assumption.record(), Timely.class, "delay");
-        return "Under %s, the longest wait, in ticks of any clock, is `%s` for an enabled fair action and `%s` for a fair delivery."
-                .formatted(assumption.name(), period, delay);
+        var text =
+                "Under %s, the longest wait, in ticks of any clock, is `%s` for an enabled fair action and `%s` for a fair delivery."
+                        .formatted(assumption.name(), period, delay);
+        if (SynchronyStart.isDeclaredBy(assumption)) {
+            var start = methods.resultTextOf(assumption.record(), Timely.class, "start");
+            text += " These limits start when a clock reaches `%s`.".formatted(start);
+        }
+        return SynchronyStart.losesPackets(assumption)
+                ? text
+                        + " A packet that it `loses` need not arrive, and is not sent after that"
+                        + " start."
+                : text;
     }
 
     /// Returns the sentence that a [LimitedSkew] assumption states.

@@ -23,6 +23,7 @@ import dev.ironwright.protocols.LeadsTo;
 import dev.ironwright.protocols.Link;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Temporal;
+import dev.ironwright.protocols.Timely;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Records;
@@ -242,15 +243,18 @@ public final class LivenessValidator {
             require(claim, "the claim is triggered", isTriggered, () -> claim.trigger(current));
             require(claim, "the goal holds", isReached, () -> claim.goal(current));
             if (instance instanceof FairOnly limit) {
-                compareLimit(claim, limit);
+                compareHosts(claim, limit);
+            }
+            if (instance instanceof FairOnly || instance instanceof Timely) {
+                comparePackets(claim, instance);
             }
             if (instance instanceof Chain chain) {
                 compareLinks(claim, CompiledCode.run(claim.type().name(), chain::links));
             }
         }
 
-        /// A host or a packet that an assumption leaves out must not count as fair.
-        private void compareLimit(TemporalClaim claim, FairOnly limit) {
+        /// A host that an assumption leaves out must not count as fair.
+        private void compareHosts(TemporalClaim claim, FairOnly limit) {
             var limited = fairness.limitedBy(List.of(claim.type()));
             var name = claim.type().name();
             for (var host : Values.map(state.hosts(), At::id)) {
@@ -259,8 +263,18 @@ public final class LivenessValidator {
                     require(claim, "a host runs", false, () -> limited.keepsRunning(subject));
                 }
             }
+        }
+
+        /// Neither must such a packet.
+        private void comparePackets(TemporalClaim claim, Claim assumption) {
+            var limited = fairness.limitedBy(List.of(claim.type()));
             for (var packet : Samples.thinned(state.network(), SUBJECTS_PER_STATE)) {
-                if (!CompiledCode.run(name, () -> limit.delivers(packet))) {
+                Supplier<Boolean> isExempt =
+                        () ->
+                                (assumption instanceof FairOnly limit && !limit.delivers(packet))
+                                        || (assumption instanceof Timely times
+                                                && times.loses(packet));
+                if (CompiledCode.run(claim.type().name(), isExempt)) {
                     var subject = constants.of("subject", Optional.of(packet));
                     var key = List.of(claim, packet.message().getClass());
                     require(

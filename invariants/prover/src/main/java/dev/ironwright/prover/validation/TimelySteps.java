@@ -15,6 +15,7 @@ import dev.ironwright.protocols.LimitedSkew;
 import dev.ironwright.protocols.Timely;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.prover.liveness.FairStep;
+import dev.ironwright.prover.liveness.SynchronyStart;
 import dev.ironwright.prover.validation.StateSampler.Transition;
 import dev.ironwright.prover.value.Translation;
 
@@ -33,7 +34,7 @@ final class TimelySteps {
 
     /// A transition, with the conditions that it satisfies.
     ///
-    /// @param isExempt whether a [FairOnly] assumption lets it wait forever
+    /// @param isExempt whether an assumption lets it wait forever
     /// @param isPossible false if an assumption excludes its result. It still counts as
     ///     enabled, so that no clock passes its limit
     record Move(
@@ -57,6 +58,8 @@ final class TimelySteps {
     private final List<Fairness> declarations;
     private final List<FairStep> fairSteps;
     private final Timely limits;
+    private final int start;
+    private final boolean losesPackets;
     private final List<FairOnly> exemptions;
     private final List<LimitedSkew> skews;
     private final Map<GlobalState, List<Move>> movesByState = new HashMap<>();
@@ -72,6 +75,8 @@ final class TimelySteps {
         this.declarations = declarations;
         this.fairSteps = Values.filter(fairSteps, it -> it.kind() != FairStep.Kind.CHANNEL);
         limits = Iterables.getOnlyElement(Iterables.filter(assumptions, Timely.class));
+        start = CompiledCode.run("an assumption", limits::start);
+        losesPackets = SynchronyStart.losesPackets(limits.getClass());
         exemptions = ImmutableList.copyOf(Iterables.filter(assumptions, FairOnly.class));
         skews = ImmutableList.copyOf(Iterables.filter(assumptions, LimitedSkew.class));
     }
@@ -82,7 +87,11 @@ final class TimelySteps {
 
     Position after(Position position, Move move) {
         assert blocking(position, move).isEmpty();
-        var waiting = Maps.filterKeys(position.enabledSince, it -> !move.conditions.contains(it));
+        // No wait counts before synchrony begins.
+        boolean hasBegun = hasBegunIn(position.state);
+        var waiting =
+                Maps.filterKeys(
+                        position.enabledSince, it -> hasBegun && !move.conditions.contains(it));
         return positionAt(move.transition.successor().get(), waiting);
     }
 
@@ -115,14 +124,41 @@ final class TimelySteps {
     private List<Move> movesFrom(GlobalState state) {
         var fairness = new CompiledFairness(declarations, state);
         try {
-            return Values.map(
-                    sampler.changesFrom(state).orElse(List.of()), it -> moveOf(it, fairness));
+            var moves = new ArrayList<Move>();
+            for (var transition : sampler.changesFrom(state).orElse(List.of())) {
+                if (!resendsLostPacket(state, transition)) {
+                    moves.add(moveOf(transition, fairness, /* isAllowed= */ true));
+                }
+            }
+            // Such a step counts as enabled even if it changes nothing.
+            for (var transition :
+                    losesPackets
+                            ? sampler.transitionsFrom(state).orElse(List.of())
+                            : List.<Transition>of()) {
+                if (resendsLostPacket(state, transition)) {
+                    moves.add(moveOf(transition, fairness, /* isAllowed= */ false));
+                }
+            }
+            return moves;
         } catch (StateSampler.OverflowException | CompiledCode.FailedException _) {
             return List.of();
         }
     }
 
-    private Move moveOf(Transition transition, CompiledFairness fairness) {
+    private boolean hasBegunIn(GlobalState state) {
+        var time = state.environment().orElseThrow();
+        return state.hosts().stream().anyMatch(it -> time.clock(it.id()).tick() >= start);
+    }
+
+    private boolean resendsLostPacket(GlobalState state, Transition transition) {
+        return losesPackets
+                && transition.step() instanceof Step.Taken step
+                && hasBegunIn(state)
+                && CompiledCode.run(
+                        "an assumption", () -> step.sent().stream().anyMatch(limits::loses));
+    }
+
+    private Move moveOf(Transition transition, CompiledFairness fairness, boolean isAllowed) {
         var step = transition.step();
         var conditions =
                 fairSteps.stream()
@@ -132,7 +168,8 @@ final class TimelySteps {
         boolean isExempt =
                 step instanceof Step.Taken taken
                         && !CompiledCode.run("an assumption", () -> isFair(taken));
-        boolean isPossible = assumed.admit(transition.successor()) && keepsSkew(transition);
+        boolean isPossible =
+                isAllowed && assumed.admit(transition.successor()) && keepsSkew(transition);
         return new Move(transition, conditions, isExempt, isPossible);
     }
 
@@ -159,9 +196,11 @@ final class TimelySteps {
     }
 
     private boolean isFair(Step.Taken step) {
-        return exemptions.stream()
-                .allMatch(it ->
-                        it.runs(step.host()) && step.received().stream().allMatch(it::delivers));
+        return step.received().stream().noneMatch(limits::loses)
+                && exemptions.stream()
+                        .allMatch(it ->
+                                it.runs(step.host())
+                                        && step.received().stream().allMatch(it::delivers));
     }
 
     /// Returns the conditions whose limits a move would exceed.

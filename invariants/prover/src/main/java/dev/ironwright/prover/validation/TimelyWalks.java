@@ -94,6 +94,9 @@ public final class TimelyWalks {
         boolean stopsTime =
                 (assumption instanceof Timely it && Math.min(it.period(), it.delay()) < 1)
                         || (assumption instanceof LimitedSkew limit && limit.skew() < 1);
+        if (assumption instanceof Timely it) {
+            var _ = it.start(); // An assumption whose start throws is not satisfied.
+        }
         return !stopsTime && ((EventuallyAlways) assumption).holds();
     }
 

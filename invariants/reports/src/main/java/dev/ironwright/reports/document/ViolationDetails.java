@@ -81,9 +81,12 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
             out.addText(
                     Severity.GOOD,
                     1,
-                    "%s: the period is %s, and the delay is %s."
+                    "%s: %sthe period is %s, and the delay is %s."
                             .formatted(
                                     assumption.name(),
+                                    limits.start() > 0
+                                            ? "from tick " + limits.start() + " on, "
+                                            : "",
                                     formatCount(limits.period(), "tick"),
                                     formatCount(limits.delay(), "tick")));
         }

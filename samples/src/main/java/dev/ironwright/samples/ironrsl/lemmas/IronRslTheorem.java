@@ -17,14 +17,7 @@ import dev.ironwright.samples.ironrsl.ExecutionInvariants.DecidedOperationWasCho
             ReplyLemmas.ExecutedRequestsWereSent.class,
             ReplyLemmas.RequestsExecuteAtMostOnce.class
         },
-        liveness = {
-            LivenessTheorems.Phase1Ends.class,
-            LivenessTheorems.ProposalIsExecuted.class,
-            LivenessTheorems.ClientGetsReply.class,
-            LivenessTheorems.QueuedRequestIsAnswered.class,
-            LivenessTheorems.SuspectedViewIsReplaced.class,
-            LivenessTheorems.SilentViewIsReplaced.class
-        },
+        liveness = LivenessTheorems.ClientGetsReply.class,
         anyClock = true,
         sufficesForExport = true)
 interface IronRslTheorem {}
