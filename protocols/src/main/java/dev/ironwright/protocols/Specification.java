@@ -7,6 +7,9 @@ package dev.ironwright.protocols;
 /// [SharedAction]s. The specification is trusted, so keep it short enough to review. It can
 /// also be checked on its own.
 ///
+/// A refinement creates the bounds, so they may also contain a `Set` of any values, such as the
+/// candidates for an action's parameter. Such a specification cannot be checked on its own.
+///
 /// Source: IronFleet's high-level specifications (Hawblitzel et al., SOSP 2015, section 3.1).
 ///
 /// @param <B> the record of bounds

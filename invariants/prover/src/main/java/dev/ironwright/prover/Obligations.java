@@ -306,8 +306,10 @@ final class Obligations {
                         obligation,
                         List.of(new Attempt(lemmas, Effort.FULL)),
                         () -> {
-                            var violation = Terms.not(claim.holdsIn(state));
-                            return isByInduction ? Terms.withFirstWitness(violation) : violation;
+                            // An earlier integer may have another witness, so induction gets none.
+                            return isByInduction
+                                    ? Terms.withFirstWitness(Terms.not(claim.holdsIn(state)))
+                                    : claim.contradictsLemmasIn(state);
                         })
                 .filter(failure -> failure.answer == Answer.SAT || !proveImplied(claim, lemmas));
     }

@@ -153,7 +153,8 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
         }
     }
 
-    static BoundsType of(Class<? extends Record> boundsClass) {
+    /// @param isSpecification whether a refinement creates the bounds, and so can supply sets
+    static BoundsType of(Class<? extends Record> boundsClass, boolean isSpecification) {
         var nestedRecords = recordValuedComponents(boundsClass).toList();
         if (nestedRecords.size() > 1) {
             throw badBoundsError(
@@ -169,6 +170,7 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
                                 component.getType().isRecord()
                                         ? Records.components(component.getType()).stream()
                                         : Stream.of(component))
+                        .filter(it -> !isSpecification || it.getType() != Set.class)
                         .map(BoundsType::boundOf)
                         .toList());
     }
@@ -368,6 +370,12 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
         var arguments = new Object[components.size()];
         for (int i = 0; i < arguments.length; i++) {
             var componentType = components.get(i).getType();
+            if (componentType == Set.class) {
+                throw badBoundsError(
+                        components.get(i),
+                        "only a refinement can supply the set " + components.get(i).getName(),
+                        "Check the protocol that refines this specification.");
+            }
             arguments[i] =
                     componentType.isRecord()
                             ? constructRecord((Class<? extends Record>) componentType, values)

@@ -18,6 +18,7 @@ import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.Recurs;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.Settles;
+import dev.ironwright.protocols.Specification;
 import dev.ironwright.protocols.StepConstraint;
 import dev.ironwright.protocols.StepInvariant;
 import dev.ironwright.protocols.Temporal;
@@ -117,7 +118,9 @@ public record Model(
         var modelTypes = modelTypesOf(boundsClass, actions, memberTypes);
         return new Model(
                 (Class<? extends Protocol<?>>) protocolClass,
-                BoundsType.of((Class<? extends Record>) boundsClass),
+                BoundsType.of(
+                        (Class<? extends Record>) boundsClass,
+                        Specification.class.isAssignableFrom(protocolClass)),
                 actions,
                 memberTypes.stream()
                         .filter(memberType -> isConcreteSubtype(memberType, Claim.class))

@@ -9,6 +9,8 @@ import dev.ironwright.protocols.Chooses;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.In;
+import dev.ironwright.protocols.Instantiates;
+import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.StepConstraint;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Mistake;
@@ -27,8 +29,8 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.util.ElementFilter;
 
-/// The arbitrary method whose result a [Chooses] lemma fixes. The choice follows the execution, so
-/// nothing that defines or restricts the execution may depend on it.
+/// The arbitrary method whose result a [Chooses] or an [Instantiates] lemma fixes. The choice follows
+/// the execution, so nothing that defines or restricts the execution may depend on it.
 ///
 /// Dependence is decided on the sources instead of the formulas, so that it includes code that a
 /// proof translates only in part, such as opaque methods and the setup.
@@ -73,7 +75,8 @@ public final class ChosenUnknown {
 
     private ExecutableElement methodOfLemma(String name) {
         var methods = sources.methods();
-        return methods.overrideIn(lemma, methods.methodOf(Chooses.class, name, 0));
+        var kind = Chooses.class.isAssignableFrom(lemma) ? Chooses.class : Instantiates.class;
+        return methods.overrideIn(lemma, methods.methodOf(kind, name, 0));
     }
 
     private Optional<ExecutableElement> calleeOf(ExecutableElement unknown) {
@@ -186,6 +189,15 @@ public final class ChosenUnknown {
     public void requireAbsentFromWitness() {
         requireAbsentFromDomainsOf(sources.typeElementOf(lemma));
         requireAbsentFrom(methodOfLemma("witness"), "the witness");
+    }
+
+    /// Checks the witness and the condition of an [Instantiates] lemma.
+    public void requireAbsentFromInvariant() {
+        requireAbsentFromWitness();
+        var methods = sources.methods();
+        requireAbsentFrom(
+                methods.overrideIn(lemma, methods.methodOf(Invariant.class, "holds", 0)),
+                "the invariant");
     }
 
     /// Checks a rank of the lemma.

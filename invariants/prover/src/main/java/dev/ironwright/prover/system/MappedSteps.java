@@ -31,7 +31,7 @@ record MappedSteps(Evaluator evaluator, Class<?> mapping) {
                 .map(it -> new MappedSteps(evaluator, it));
     }
 
-    private static Class<?> argumentOf(Class<?> type, Class<?> generic, int index) {
+    static Class<?> argumentOf(Class<?> type, Class<?> generic, int index) {
         return TypeToken.of(type).resolveType(generic.getTypeParameters()[index]).getRawType();
     }
 

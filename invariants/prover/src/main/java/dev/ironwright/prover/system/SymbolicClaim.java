@@ -8,6 +8,7 @@ import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.InParts;
 import dev.ironwright.protocols.Inbox;
+import dev.ironwright.protocols.Instantiates;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.Reachable;
@@ -22,8 +23,10 @@ import dev.ironwright.protocols.model.Component;
 import dev.ironwright.prover.logic.Aggregates;
 import dev.ironwright.prover.logic.Term;
 import dev.ironwright.prover.logic.Terms;
+import dev.ironwright.prover.source.ChosenUnknown;
 import dev.ironwright.prover.source.Evaluator;
 import dev.ironwright.prover.value.Choices;
+import dev.ironwright.prover.value.Equality;
 import dev.ironwright.prover.value.Failures;
 import dev.ironwright.prover.value.Role;
 import dev.ironwright.prover.value.SymbolicClocks;
@@ -47,6 +50,7 @@ public final class SymbolicClaim implements Property {
     private final Evaluator evaluator;
     private final ClaimType type;
     private final Optional<MappedSteps> mapping;
+    private final Optional<SequencedSteps> sequence;
     private boolean countsElements;
 
     private SymbolicClaim(TransitionSystem system, ClaimType type) {
@@ -56,6 +60,10 @@ public final class SymbolicClaim implements Property {
         mapping =
                 type.is(Refinement.class)
                         ? MappedSteps.of(evaluator, type.record())
+                        : Optional.empty();
+        sequence =
+                type.is(Refinement.class)
+                        ? SequencedSteps.of(evaluator, type.record())
                         : Optional.empty();
     }
 
@@ -102,6 +110,11 @@ public final class SymbolicClaim implements Property {
                 || type.is(Temporal.class)) {
             throw new UnsupportedConstructException(
                     "a claim of several kinds", "Declare one record for each kind.");
+        }
+        if (type.is(Instantiates.class) && isInParts()) {
+            throw new UnsupportedConstructException(
+                    "a claim in parts that instantiates an unknown",
+                    "State the condition in holds().");
         }
         if (isInParts()
                 && evaluator.overrides(
@@ -168,19 +181,60 @@ public final class SymbolicClaim implements Property {
                             .allMatch(target ->
                                     instancesIn(type, before, before)
                                             .allMatch(source ->
-                                                    new SymbolicRefinement(evaluator, source)
-                                                            .allowsStepTo(
-                                                                    new SymbolicRefinement(
-                                                                            evaluator, target),
-                                                                    mapping.flatMap(it ->
-                                                                            system.stepBetween(
-                                                                                            before,
-                                                                                            after)
-                                                                                    .map(
-                                                                                            it
-                                                                                                    ::actionsOf))))));
+                                                    refines(
+                                                            source,
+                                                            target,
+                                                            system.stepBetween(before, after)))));
         }
         return whereEnabled(() -> violations(before, after).isEmpty());
+    }
+
+    private Term refines(Value before, Value after, Optional<SymbolicStep> step) {
+        var source = new SymbolicRefinement(evaluator, before);
+        var target = new SymbolicRefinement(evaluator, after);
+        return sequence.isPresent()
+                ? source.allowsStepsTo(target, sequence.get())
+                : source.allowsStepTo(target, mapping.flatMap(it -> step.map(it::actionsOf)));
+    }
+
+    /// Returns the condition that the lemmas of an implied invariant must exclude. They hold for
+    /// every value of an unknown, so a violation of [Instantiates] may fix it to the witness.
+    public Term contradictsLemmasIn(SymbolicState state) {
+        if (!type.is(Instantiates.class)) {
+            return Terms.not(holdsIn(state));
+        }
+        requireIndependentUnknown();
+        return Terms.not(
+                whereEnabled(() -> violations(state, state).filter(this::mayBeWitness).isEmpty()));
+    }
+
+    /// A witness that throws says nothing about the unknown.
+    private Term mayBeWitness(Value instance) {
+        return Terms.not(
+                Failures.holdsWithoutFailure(() -> {
+                    var unknown = evaluator.call(instance, Instantiates.class, "unknown");
+                    var witness = evaluator.call(instance, Instantiates.class, "witness");
+                    if (!Equality.hasTuple(unknown) || !Equality.hasTuple(witness)) {
+                        throw new UnsupportedConstructException(
+                                "an unknown or a witness that does not consist of scalars",
+                                "Wrap it in an @Opaque record.");
+                    }
+                    return Terms.not(
+                            Terms.equal(Equality.tupleOf(unknown), Equality.tupleOf(witness)));
+                }));
+    }
+
+    private void requireIndependentUnknown() {
+        var unknown =
+                new ChosenUnknown(
+                        evaluator.sources(), type.record(), system.model().bounds().record());
+        unknown.requireAbsentFromProtocol();
+        unknown.requireAbsentFromInvariant();
+        for (var component : type.components()) {
+            if (component instanceof Component.Abstraction(var _, var refinement)) {
+                unknown.requireAbsentFrom(refinement.record());
+            }
+        }
     }
 
     /// Returns the condition that a state invariant has a violation whose last host has the least

@@ -8,6 +8,7 @@ import dev.ironwright.prover.logic.Term;
 import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.source.Evaluator;
 import dev.ironwright.prover.value.Equality;
+import dev.ironwright.prover.value.Failures;
 import dev.ironwright.prover.value.StatePaths;
 import dev.ironwright.prover.value.SymbolicCollection;
 import dev.ironwright.prover.value.UnsupportedConstructException;
@@ -34,10 +35,7 @@ record SymbolicRefinement(Evaluator evaluator, Value claimInstance) {
     Term allowsStepTo(SymbolicRefinement target, Optional<SymbolicCollection> mappedActions) {
         var source = abstractState();
         var destination = target.abstractState();
-        var allowsOneStep =
-                Terms.less(
-                        Terms.ZERO,
-                        evaluator.call(claimInstance, Refinement.class, "steps").term());
+        var allowsOneStep = Terms.less(Terms.ZERO, maxSteps());
         // Additional steps are harmless in a protocol, but would weaken a specification.
         var specification = specification();
         if (mappedActions.isPresent()) {
@@ -49,16 +47,56 @@ record SymbolicRefinement(Evaluator evaluator, Value claimInstance) {
                                     allowsOneStep,
                                     specification.performs(it, source, destination))));
         }
-        var steps =
+        var hasStep = hasStep(specification, source, destination);
+        return Terms.or(Equality.of(source, destination), Terms.and(allowsOneStep, hasStep));
+    }
+
+    /// Returns the condition that the specification stutters, or follows the model's sequence.
+    Term allowsStepsTo(SymbolicRefinement target, SequencedSteps sequence) {
+        var source = abstractState();
+        var destination = target.abstractState();
+        var changes = Terms.not(Equality.of(source, destination));
+        return Terms.not(
+                Failures.and(
+                        changes,
+                        () -> {
+                            var states =
+                                    sequence.statesBetween(claimInstance, target.claimInstance);
+                            return Terms.not(isPath(states, source, destination));
+                        }));
+    }
+
+    private Term isPath(SymbolicCollection states, Value source, Value destination) {
+        var specification = specification();
+        var last = Terms.minus(states.size(), Terms.ONE);
+        SymbolicCollection.Condition leadsToNext =
+                index -> {
+                    var state = states.elementAt(index.term());
+                    var next = states.elementAt(Terms.plus(index.term(), Terms.ONE));
+                    return Terms.or(Equality.of(state, next), hasStep(specification, state, next));
+                };
+        return Failures.and(
+                Terms.and(Terms.atMost(Terms.ZERO, last), Terms.atMost(last, maxSteps())),
+                () ->
+                        Terms.and(
+                                Equality.of(states.elementAt(Terms.ZERO), source),
+                                Equality.of(states.elementAt(last), destination),
+                                SymbolicCollection.indices(last).allMatch(leadsToNext)));
+    }
+
+    private Term maxSteps() {
+        return evaluator.call(claimInstance, Refinement.class, "steps").term();
+    }
+
+    private static Term hasStep(TransitionSystem specification, Value source, Value destination) {
+        return Terms.or(
                 Values.map(
                         specification.stepNames(),
                         name ->
                                 specification.anyCertainSuccessor(
                                         SymbolicState.ofSpecification(source),
                                         name,
-                                        next -> Equality.of(next.shared(), destination)));
-        return Terms.or(
-                Equality.of(source, destination), Terms.and(allowsOneStep, Terms.or(steps)));
+                                        next -> Equality.of(next.shared(), destination))));
     }
 
     private TransitionSystem specification() {

@@ -47,14 +47,17 @@ public final class UnknownCalls {
     /// The meaning of one function: a call whose arguments depend on the function's parameters.
     public record Call(Callee callee, List<Term> parameters, List<Value> arguments) {}
 
+    private record CallOnSets(Object key, SetArguments arguments, Term number) {}
+
     private final Map<String, Call> callsByFunction = new HashMap<>();
     private final Map<List<Object>, String> functionsBySignature = new HashMap<>();
     private final List<Chosen> chosenValues = new ArrayList<>();
+    private final List<CallOnSets> callsOnSets = new ArrayList<>();
 
     UnknownCalls() {}
 
     /// Returns the result of a call. The solver knows that equal arguments give equal results only
-    /// if they consist of scalars.
+    /// if they consist of scalars, or if they are the same [SetArguments].
     public static Value resultOf(Callee callee, List<Value> arguments) {
         return resultAt(callee, Translation.unknownCalls().numberOf(callee, arguments));
     }
@@ -122,8 +125,13 @@ public final class UnknownCalls {
             return Term.function(REUSED.get(), false, reused.parameters);
         }
         if (!arguments.stream().allMatch(Equality::hasTuple)) {
+            var sets =
+                    Translation.unfolds()
+                            ? Optional.<SetArguments>empty()
+                            : SetArguments.of(arguments);
             // In one state, the variables in scope determine all values.
-            return freshNumber(callee, arguments);
+            return sets.map(it -> sharedNumber(callee, arguments, it))
+                    .orElseGet(() -> freshNumber(callee, arguments));
         }
         var function =
                 functionsBySignature.computeIfAbsent(
@@ -140,6 +148,19 @@ public final class UnknownCalls {
                 function,
                 false,
                 arguments.stream().flatMap(it -> Equality.tupleOf(it).stream()).toList());
+    }
+
+    private Term sharedNumber(Callee callee, List<Value> arguments, SetArguments sets) {
+        for (var call : callsOnSets) {
+            if (call.key.equals(callee.key) && call.arguments.isSameAs(sets)) {
+                return call.number;
+            }
+        }
+        var variables = sets.variables();
+        var number =
+                Term.function(declare(new Call(callee, variables, arguments)), false, variables);
+        callsOnSets.add(new CallOnSets(callee.key, sets, number));
+        return number;
     }
 
     private String declare(Call call) {

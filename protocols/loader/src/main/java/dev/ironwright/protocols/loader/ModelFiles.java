@@ -9,6 +9,7 @@ import dev.ironwright.protocols.Conjunction;
 import dev.ironwright.protocols.Contract;
 import dev.ironwright.protocols.Deadline;
 import dev.ironwright.protocols.FairOnly;
+import dev.ironwright.protocols.Instantiates;
 import dev.ironwright.protocols.LimitedSkew;
 import dev.ironwright.protocols.Picture;
 import dev.ironwright.protocols.Proof;
@@ -17,6 +18,7 @@ import dev.ironwright.protocols.Recurs;
 import dev.ironwright.protocols.Settles;
 import dev.ironwright.protocols.StepConjunction;
 import dev.ironwright.protocols.StepMapping;
+import dev.ironwright.protocols.StepSequence;
 import dev.ironwright.protocols.Theorem;
 import dev.ironwright.protocols.Timed;
 import dev.ironwright.protocols.Timely;
@@ -56,6 +58,7 @@ final class ModelFiles {
                     Action.class,
                     Claim.class,
                     Chooses.class,
+                    Instantiates.class,
                     Conjunction.class,
                     Deadline.class,
                     FairOnly.class,
@@ -72,7 +75,7 @@ final class ModelFiles {
 
     /// The types that only the prover looks for, and to which nothing needs to refer.
     private static final Set<String> PROOF_SUPERTYPES =
-            leafTypeNames(Contract.class, StepMapping.class);
+            leafTypeNames(Contract.class, StepMapping.class, StepSequence.class);
 
     private static final Set<String> PROOF_ANNOTATIONS =
             leafTypeNames(Proof.class, ProofOnly.class, Theorem.class);
