@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.explorer.Plan;
-import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.Checker;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
@@ -26,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Proves that IronRSL is one machine and that IronKV is one hash table, and seeds bugs that no
@@ -54,9 +50,8 @@ class IronFleetProofsTest {
                 assertProved(
                         "iron-rsl",
                         ProofRequest.DEFAULT.withSeed(seed),
-                        "RepliesComeFromOneMachine ExecutedRequestsWereSent VotedBatchIsAllowed"
-                                + " RequestsExecuteAtMostOnce MachineIsSequential Agreement"
-                                + " DecidedOperationWasChosen AppStatesMatchStateMachine");
+                        "RefinesRslSpec ReplySentIsAllowed ExecutedRequestWasSent"
+                                + " RequestsExecuteAtMostOnce Agreement");
         assertEquals(Map.of(), report.findings().fixedBounds());
     }
 
@@ -147,11 +142,36 @@ class IronFleetProofsTest {
         assertOpen(model, "ReplyFromCache", "RepliesComeFromOneMachine");
     }
 
+    /// The columns are a seeded bug that keeps agreement, and the obligation that it leaves open.
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({
+        "same-number, SendRequest, ClientsSendTheirCommands",
+        "large-batch, MaybeNominateValueAndSend2a, BatchInMessage2aIsWithinMaxBatchSize",
+        "overstates, ProcessAppStateRequest, ReplicasHaveMachineStates"
+    })
+    void seededBugLeavesItsObligationOpen(String bug, String action, String claim) {
+        assertOpen(Loader.load("iron-rsl:" + bug), action, claim);
+    }
+
+    /// A vote that fills a gap executes several slots.
+    @Tag("long")
+    @Test
+    void refinementIsNotProvedIfAStepMayFillOnlyOneSlot() {
+        var model =
+                EditedSamples.load(
+                        "iron-rsl",
+                        "return Math.toIntExact(lastSlot + 1 - chosenLog(votes, bounds).length());",
+                        "return 1;");
+
+        assertOpen(model, "Process2a", "RefinesRslSpec");
+    }
+
     /// Shows that those obligations are open only because of the bugs.
     @Tag("long")
     @ParameterizedTest
     @CsvSource({
-        "iron-rsl, RepliesComeFromOneMachine ReplicasHaveMachineStates",
+        "iron-rsl, RepliesComeFromOneMachine ReplicasHaveMachineStates RefinesRslSpec",
         "iron-kv, KeyInFlightIsUnclaimed OnlyWritesChangeValues",
         "iron-kv, RefinesHashtable"
     })
@@ -189,9 +209,11 @@ class IronFleetProofsTest {
     }
 
     @Tag("long")
-    @Test
-    void reversedBatchBreaksAContract() {
-        assertBroken(Loader.load("iron-rsl:reverses-batch"));
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"reverses-batch", "forgets-the-state", "executes-again", "wrong-client"})
+    void seededBugInOpaqueCodeBreaksAContract(String bug) {
+        assertBroken(Loader.load("iron-rsl:" + bug));
     }
 
     private static void assertBroken(Loaded model) {
@@ -232,35 +254,5 @@ class IronFleetProofsTest {
                     default -> "";
                 };
         assertTrue(explanation.matches(".* that `.*` \\(\\w+\\.java:\\d+\\).*"), outcome::toString);
-    }
-
-    /// The claims hold for every log that has the chosen batches, so there must be such a log.
-    @Tag("long")
-    @ParameterizedTest
-    @ValueSource(strings = {"iron-rsl:server-settings", "iron-rsl:full-tables"})
-    void claimsAboutTheMachineHoldForTheLogThatWasChosen(String name) {
-        var loaded =
-                EditedSamples.load(
-                        name,
-                        "return Machine.any(bounds.parameters());",
-                        """
-                        var log = bounds.opns().stream().map(opn -> dev.ironwright.samples.ironrsl.QuorumOf2bs.earliestQuorum(votes, bounds.quorum(), opn))
-                                .map(quorum -> quorum.map(it -> it.vote().val()).orElse(new RequestBatch(List.of()))).toList();
-                        var machine = new Machine(bounds.parameters().application(), bounds.parameters().rememberedClients(), log);
-                        if (!hasChosenBatches(machine, votes, bounds)) throw new AssertionError("vacuous");
-                        return machine;
-                        """);
-        var instance =
-                Prover.modelWithProofOnlyClaims(loaded)
-                        .within(loaded.variant().orElseThrow().settings(), Optional.empty())
-                        .claiming(
-                                List.of(
-                                        "RepliesComeFromOneMachine",
-                                        "ExecutedRequestsWereSent",
-                                        "RequestsExecuteAtMostOnce"));
-
-        assertInstanceOf(
-                Verdict.Holds.class,
-                Checker.check(instance, Plan.DEFAULT, new Control(), _ -> {}).verdict());
     }
 }

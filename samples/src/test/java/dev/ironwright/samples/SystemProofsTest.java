@@ -58,7 +58,7 @@ class SystemProofsTest {
     }
 
     /// Returns the seeded bugs that violate a theorem. Those of Raft and IronRSL that are not listed
-    /// violate only claims that are checked.
+    /// violate only claims that are checked, or are tested in [IronFleetProofsTest].
     static Stream<String> seededBugs() {
         return """
         paxos breaks-promise forgets-promise forgets-vote forgets-what-it-learned mixes-ballots oldest-vote own-value small-quorum
@@ -81,10 +81,7 @@ class SystemProofsTest {
         if (bug.startsWith("iron-rsl:")) {
             // These claims use no contract, so one of their own obligations must fail.
             ProofsTest.assertSolverRejects(
-                    Loader.load(bug),
-                    "Agreement",
-                    "DecidedOperationWasChosen",
-                    "AppStatesMatchStateMachine");
+                    Loader.load(bug), "Agreement", "DecidedOperationWasChosen");
         } else {
             ProofsTest.assertSolverRejects(Loader.load(bug));
         }

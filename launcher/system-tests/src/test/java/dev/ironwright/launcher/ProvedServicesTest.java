@@ -28,5 +28,10 @@ class ProvedServicesTest {
 
         assertEquals(0, run.exit(), run::toString);
         assertTrue(run.out().contains("outside the model's @Theorem"), run::toString);
+        if (service.equals("iron-rsl")) {
+            var chain =
+                    ".*proved to refine its specification \\(RefinesRslSpec\\)[^.]*proved equal.*";
+            assertTrue(run.out().replaceAll("\\s+", " ").matches(chain), run::toString);
+        }
     }
 }

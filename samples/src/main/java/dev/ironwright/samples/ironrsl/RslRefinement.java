@@ -1,5 +1,7 @@
 package dev.ironwright.samples.ironrsl;
 
+import static java.util.stream.Collectors.toUnmodifiableSet;
+
 import dev.ironwright.protocols.*;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.RslMessage.*;
@@ -9,72 +11,79 @@ public interface RslRefinement {
 
     /// Maps the replicas to one state machine that has executed all consecutively chosen
     /// batches. A vote that fills a gap may correspond to several specification steps.
-    record RefinesRslSpec(Packets<Message2b> votes, Bounds bounds)
+    record RefinesRslSpec(Packets<Message2b> votes, Packets<Message2a> proposals, Bounds bounds)
             implements Refinement<RslSpec.State> {
         @Override
+        public RslSpec.State abstraction() {
+            var log = chosenLog(votes, bounds);
+            return log.stateAfter(log.length());
+        }
+
+        /// Only the open proposals need to be tried.
+        @Override
         public Specified specification() {
+            long end = chosenLog(votes, bounds).length();
+            var batches = proposals.messages().filter(it -> it.opn() >= end).map(Message2a::val);
             return new RslSpec()
                     .within(
                             new RslSpec.Bounds(
-                                    bounds.parameters().application(),
-                                    bounds.clients(),
-                                    bounds.requests(),
-                                    bounds.parameters().maxBatchSize(),
-                                    bounds.parameters().rememberedClients(),
-                                    bounds.parameters().maxStoreBytes(),
-                                    bounds.parameters().quotaCountsBytes()));
-        }
-
-        @Override
-        public RslSpec.State abstraction() {
-            var state = RslSpec.initial(bounds.parameters().initialState());
-            for (var batch : QuorumOf2bs.chosenBatchPrefix(votes, bounds.quorum())) {
-                state = state.executeBatch(batch);
-            }
-            return state;
+                                    bounds.parameters(), batches.collect(toUnmodifiableSet())));
         }
 
         @Override
         public int steps() {
-            // Undecided slots lie within the window of one log.
-            var parameters = bounds.parameters();
-            return Math.toIntExact(
-                    Math.min(parameters.maxIntegerVal(), parameters.maxLogLength() + 1L));
+            long lastSlot = proposals.messages().mapToLong(Message2a::opn).max().orElse(-1);
+            return Math.toIntExact(lastSlot + 1 - chosenLog(votes, bounds).length());
         }
     }
 
-    /// Every reply sent was produced by the abstract state machine, or reports a discarded reply.
-    record ReplySentIsAllowed(Packet<MessageReply> sent, RslSpec.State machine)
+    /// The machine allows every reply that was sent.
+    record ReplySentIsAllowed(
+            Packet<MessageReply> sent, RslSpec.State machine, Packets<MessageRequest> requests)
             implements Invariant {
         @Override
         public boolean holds() {
-            var message = sent.message();
-            var reply = new Reply(sent.destination(), message.seqno(), message.reply());
-            return machine.replies().contains(reply)
-                    || reply.isDiscarded()
-                            && machine.requests().stream()
-                                    .anyMatch(it ->
-                                            it.client().equals(reply.client())
-                                                    && it.seqno() >= reply.seqno());
+            var client = sent.destination();
+            long seqno = sent.message().seqno();
+            var reply = sent.message().reply();
+            return machine.allowsReply(client, seqno, reply)
+                    || requests.stream()
+                            .filter(it ->
+                                    it.source().equals(client) && it.message().seqno() == seqno)
+                            .anyMatch(it ->
+                                    machine.allowsRead(
+                                            client, seqno, it.message().request(), reply));
         }
     }
 
-    /// Every request that the abstract state machine has executed was sent by its client.
-    record ExecutedRequestWasSent(RslSpec.State machine, Packets<MessageRequest> sent)
+    /// Every request that the machine has taken was sent by its client.
+    record ExecutedRequestWasSent(
+            RslSpec.State machine, Packets<MessageRequest> sent, Bounds bounds)
             implements Invariant {
         @Override
         public boolean holds() {
-            return machine.requests().stream().allMatch(this::wasSent);
+            return machine.steps().stream().allMatch(it -> wasSent(it.request(), sent, bounds));
         }
+    }
 
-        private boolean wasSent(Request request) {
-            var message =
-                    new MessageRequest(
-                            request.seqno(), KeyValueQuota.detachFrom(request.request()));
-            return sent.stream()
-                    .anyMatch(packet ->
-                            packet.source().equals(request.client())
-                                    && packet.message().equals(message));
-        }
+    static ChosenLog chosenLog(Packets<Message2b> votes, Bounds bounds) {
+        var parameters = bounds.parameters();
+        var chosen =
+                votes.messages()
+                        .distinct()
+                        .filter(vote -> votes.sources(vote::equals).size() >= bounds.quorum())
+                        .collect(toUnmodifiableSet());
+        return new ChosenLog(parameters.application(), parameters.rememberedClients(), chosen);
+    }
+
+    /// Returns true if a request is the logged form of a packet from its client.
+    static boolean wasSent(Request request, Packets<MessageRequest> sent, Bounds bounds) {
+        return sent.stream()
+                .anyMatch(it ->
+                        it.source().equals(request.client())
+                                && it.message().seqno() == request.seqno()
+                                && bounds.parameters()
+                                        .toLoggedRequest(it.message().request())
+                                        .equals(request.request()));
     }
 }

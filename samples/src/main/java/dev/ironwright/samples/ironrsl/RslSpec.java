@@ -1,68 +1,140 @@
 package dev.ironwright.samples.ironrsl;
 
 import static dev.ironwright.protocols.SessionTable.FIRST_DISCARDABLE;
-import static dev.ironwright.protocols.Values.plus;
+import static dev.ironwright.protocols.SessionTable.FIRST_EVICTABLE;
+import static dev.ironwright.protocols.Values.append;
 
 import dev.ironwright.protocols.*;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
-/// The specification of IronRSL: a single state machine that executes batches of requests.
-/// A request may execute more than once unless `rememberedClients` enables deduplication.
-/// The retry of a read with a server client's number may also be answered from any later state.
+/// The specification of IronRSL: a single state machine that takes batches of requests. It executes
+/// each request, unless `rememberedClients` is positive and its session table ignores the request.
 public final class RslSpec implements Specification<RslSpec.Bounds> {
 
-    /// The application, workload, batch size and quota that the specification explores.
-    public record Bounds(
-            @Default("counter") Application application,
-            @Default("1") @Range(min = 0, max = 3) int clients,
-            @Default("2") @Range(min = 0, max = 9) int requests,
-            @Default("2") @Range(min = 1, max = 9) int maxBatchSize,
-            @Default("0") @Range(min = 0, max = 9) int rememberedClients,
-            @Default("0") @Range(min = -1) long maxStoreBytes,
-            @Default("true") boolean quotaCountsBytes) {
-        List<RequestBatch> batches() {
-            return new Workload(this).batches();
+    /// The machine's settings, and the batches that a search tries.
+    ///
+    /// @param batches the candidates for [ExecuteBatch], which rejects those that are not allowed
+    public record Bounds(Parameters parameters, Set<RequestBatch> batches) {}
+
+    /// A request that the machine has taken.
+    ///
+    /// @param answer the application's answer, or empty if the request was ignored
+    /// @param app the application's state afterwards
+    public record Step(Request request, Optional<String> answer, Application.State app) {
+        public boolean isFor(HostId client, long seqno) {
+            return request.client().equals(client) && request.seqno() == seqno;
+        }
+
+        public boolean executes(HostId client, long seqno) {
+            return isFor(client, seqno) && answer.isPresent();
         }
     }
 
-    /// The machine's state, all requests that it has executed, and the replies that it allows.
-    public record State(Application.State app, Set<Request> requests, Set<Reply> replies) {
-        State executeBatch(RequestBatch batch) {
-            var next = app;
-            var executedRequests = requests;
-            var allReplies = replies;
+    /// The machine and its history.
+    ///
+    /// @param sessions a replica's state, which here only decides whether a request is ignored
+    @Opaque
+    public record State(Application.State app, Application.State sessions, List<Step> steps) {
+        public State executeBatch(RequestBatch batch) {
+            var machine = this;
             for (var request : batch.requests()) {
-                var answer = next.answer(request);
-                next = answer.state();
-                executedRequests = plus(executedRequests, request);
-                allReplies = plus(allReplies, answer.reply());
+                machine = machine.take(request);
             }
-            for (var it : executedRequests) {
-                if (it.seqno() < FIRST_DISCARDABLE || !next.isRead(it.request())) continue;
-                var text = next.handle(it.request()).reply();
-                allReplies = plus(allReplies, new Reply(it.client(), it.seqno(), text));
-            }
-            return new State(next, executedRequests, allReplies);
+            return machine;
+        }
+
+        public State take(Request request) {
+            var handled = app.handle(request.request());
+            var step =
+                    isIgnored(sessions, request.client(), request.seqno())
+                            ? new Step(request, Optional.empty(), app)
+                            : new Step(request, Optional.of(handled.reply()), handled.state());
+            return new State(step.app(), sessions.answer(request).state(), append(steps, step));
+        }
+
+        /// Returns true if a client may get this reply. It is the answer to the request, or an
+        /// error that only a client with an evictable session can get.
+        public boolean allowsReply(HostId client, long seqno, String reply) {
+            return steps.stream()
+                    .anyMatch(it ->
+                            it.isFor(client, seqno)
+                                            && (it.answer().equals(Optional.of(reply))
+                                                    || allowsRead(
+                                                            client,
+                                                            seqno,
+                                                            it.request().request(),
+                                                            reply))
+                                    || it.request().client().equals(client)
+                                            && it.request().seqno() >= FIRST_EVICTABLE
+                                            && isExpiryError(seqno, reply));
+        }
+
+        /// Returns true if the retry of a read may get this reply. A session may discard a long
+        /// answer, and the read then runs again in any state since its execution.
+        public boolean allowsRead(HostId client, long seqno, String read, String reply) {
+            return seqno >= FIRST_DISCARDABLE
+                    && steps.stream()
+                            .dropWhile(it -> !it.executes(client, seqno))
+                            .map(Step::app)
+                            .anyMatch(it ->
+                                    it.isRead(read)
+                                            && it.handle(read).state().equals(it)
+                                            && it.handle(read).reply().equals(reply));
         }
     }
 
-    static State initial(Application.State app) {
-        return new State(app, Set.of(), Set.of());
+    @Opaque
+    public static State initial(Application application, int rememberedClients) {
+        return new State(
+                application.initialize(), application.initialize(rememberedClients), List.of());
+    }
+
+    /// Returns true for a duplicate, and for a request whose session may have been evicted.
+    @Opaque
+    public static boolean isIgnored(Application.State state, HostId client, long seqno) {
+        return state.newestReply(client).filter(it -> seqno <= it.seqno()).isPresent()
+                || state instanceof Application.Once once
+                        && once.app() instanceof Application.Sessions it
+                        && it.rejection(client, seqno).isPresent();
+    }
+
+    /// Returns true for the reply that makes a client throw `SessionExpiredException`.
+    @Opaque
+    public static boolean isExpiryError(long seqno, String text) {
+        return text.startsWith("!expired " + seqno + " ");
     }
 
     @Override
     public Setup setup(Bounds bounds) {
-        var app = bounds.application().initialize(bounds.rememberedClients());
-        return new Setup().shared(initial(app));
+        var parameters = bounds.parameters();
+        return new Setup()
+                .shared(initial(parameters.application(), parameters.rememberedClients()));
     }
 
-    /// The state machine executes a batch atomically.
-    record ExecuteBatch(RequestBatch batch) implements SharedAction<State> {
+    /// The machine takes a batch atomically.
+    public record ExecuteBatch(RequestBatch batch, Parameters parameters)
+            implements SharedAction<State> {
         @Override
         public Outcome<State> step(State state) {
-            return to(state.executeBatch(batch));
+            return isAllowed() ? to(state.executeBatch(batch)) : skip("the batch is not allowed");
+        }
+
+        /// A batch has a limited size. A request has the command that its client issues under that
+        /// number, which counts from 1 or from `FIRST_DISCARDABLE + 1`.
+        public boolean isAllowed() {
+            return batch.requests().size() <= parameters.maxBatchSize()
+                    && batch.requests().stream()
+                            .allMatch(it ->
+                                    hasCommand(it, it.seqno())
+                                            || hasCommand(it, it.seqno() - FIRST_DISCARDABLE));
+        }
+
+        private boolean hasCommand(Request request, long number) {
+            var command = parameters.application().request(request.client().index(), number);
+            return request.request().equals(parameters.toLoggedRequest(command));
         }
     }
 }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.HashMap;
 import java.util.List;
@@ -76,7 +77,7 @@ class IronRslTest {
     @CsvSource(
             textBlock =
                     """
-                    large-batch,    3, 15
+                    large-batch,    3, 12
                     same-number,    2, 10
                     """)
     void seededBugViolatesRefinement(String bug, String requests, int length) {
@@ -87,6 +88,19 @@ class IronRslTest {
         var violated = assertInstanceOf(Verdict.Violated.class, verdict);
         assertEquals("RefinesRslSpec", violated.property());
         assertEquals(length, violated.trace().length());
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @ValueSource(strings = {"reverses-batch", "forgets-the-state", "wrong-client"})
+    void seededBugSendsAReplyThatTheSpecificationForbids(String bug) {
+        var loaded = Loader.load("iron-rsl:" + bug);
+        var model = loaded.model().claiming(List.of("ReplySentIsAllowed"));
+
+        var verdict = check(model, loaded.variant().orElseThrow().settings()).verdict();
+
+        assertEquals(
+                "ReplySentIsAllowed", assertInstanceOf(Verdict.Violated.class, verdict).property());
     }
 
     @Tag("long")

@@ -10,16 +10,21 @@ import dev.ironwright.protocols.KeyValueQuota;
 import dev.ironwright.protocols.KeyValueTransaction;
 import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.samples.ironrsl.Application;
+import dev.ironwright.samples.ironrsl.Ballot;
+import dev.ironwright.samples.ironrsl.ChosenLog;
 import dev.ironwright.samples.ironrsl.Client;
 import dev.ironwright.samples.ironrsl.Reply;
 import dev.ironwright.samples.ironrsl.Request;
 import dev.ironwright.samples.ironrsl.RequestBatch;
+import dev.ironwright.samples.ironrsl.RslMessage.Message2b;
+import dev.ironwright.samples.ironrsl.RslSpec;
 import dev.ironwright.samples.ironrsl.lemmas.SingleMachine.Machine;
 import dev.ironwright.samples.ironrsl.lemmas.SingleMachine.Step;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,6 +34,7 @@ import java.util.stream.Stream;
 @ProofOnly
 interface ExampleMachines {
     int MACHINES = 300;
+    int LOGS = 20;
 
     static <C> List<C> atEachPosition(BiFunction<Machine, Long, C> contract) {
         return steps().map(it -> contract.apply(it.machine(), it.position())).toList();
@@ -42,6 +48,35 @@ interface ExampleMachines {
                                 .distinct()
                                 .map(it -> contract.apply(step, it)))
                 .toList();
+    }
+
+    /// Pairs each step with the specification's state before it.
+    static <C> List<C> withSpecState(BiFunction<RslSpec.State, Step, C> contract) {
+        return steps().map(it -> contract.apply(specStateBefore(it), it)).toList();
+    }
+
+    private static RslSpec.State specStateBefore(Step step) {
+        var machine = step.machine();
+        var state = RslSpec.initial(machine.application(), machine.rememberedClients());
+        for (long position = 0; position < step.position(); position++) {
+            state = state.take(machine.requestAt(position));
+        }
+        return state;
+    }
+
+    /// Returns logs that have a second quorum for some slots, and a vote after a gap.
+    static List<ChosenLog> chosenLogs() {
+        return IntStream.range(0, LOGS).mapToObj(it -> chosenLog(machine(it))).toList();
+    }
+
+    private static ChosenLog chosenLog(Machine machine) {
+        var votes = new ArrayList<Message2b>();
+        for (long slot = 0; slot < machine.slots(); slot++) {
+            votes.add(new Message2b(new Ballot(1, 0), slot, machine.batchAt(slot)));
+            votes.add(new Message2b(new Ballot(1 + slot % 2, 0), slot, machine.batchAt(slot)));
+        }
+        votes.add(new Message2b(new Ballot(1, 0), machine.slots() + 1, machine.batchAt(0)));
+        return new ChosenLog(machine.application(), machine.rememberedClients(), Set.copyOf(votes));
     }
 
     /// Returns a machine whose third request discards the reply to the second, at the 16 MiB limit.

@@ -2,20 +2,17 @@ package dev.ironwright.samples.ironrsl.lemmas;
 
 import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.protocols.Theorem;
-import dev.ironwright.samples.ironrsl.ExecutionInvariants.DecidedOperationWasChosen;
+import dev.ironwright.samples.ironrsl.RslRefinement;
 
 /// The claims that `prove iron-rsl` proves by default, and with `--liveness`.
 @ProofOnly
 @Theorem(
         value = {
-            IronRslLemmas.Agreement.class,
-            DecidedOperationWasChosen.class,
-            StateMachineLemmas.AppStatesMatchStateMachine.class,
-            RequestLemmas.VotedBatchIsAllowed.class,
-            ReplyLemmas.MachineIsSequential.class,
-            ReplyLemmas.RepliesComeFromOneMachine.class,
-            ReplyLemmas.ExecutedRequestsWereSent.class,
-            ReplyLemmas.RequestsExecuteAtMostOnce.class
+            RslRefinement.RefinesRslSpec.class,
+            RslRefinement.ReplySentIsAllowed.class,
+            RslRefinement.ExecutedRequestWasSent.class,
+            RefinementLemmas.RequestsExecuteAtMostOnce.class,
+            IronRslLemmas.Agreement.class
         },
         liveness = LivenessTheorems.ClientGetsReply.class,
         anyClock = true,

@@ -1,7 +1,7 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
+import static dev.ironwright.samples.ironrsl.RslSpec.isExpiryError;
 import static dev.ironwright.samples.ironrsl.lemmas.SingleMachine.deduplicates;
-import static dev.ironwright.samples.ironrsl.lemmas.SingleMachine.isExpiryError;
 import static dev.ironwright.samples.ironrsl.lemmas.SingleMachine.stepsBefore;
 
 import dev.ironwright.protocols.Contract;

@@ -63,6 +63,7 @@ interface MachineLemmas {
         public boolean requires() {
             return 0 <= slot
                     && slot < slots
+                    && slots <= machine.log().size()
                     && machine.startOf(slot) <= position
                     && position < machine.startOf(slot + 1);
         }
@@ -77,6 +78,28 @@ interface MachineLemmas {
         @Override
         public List<?> trigger() {
             return List.of(machine.requestIn(slots, position), machine.batchAt(slot));
+        }
+    }
+
+    /// The positions of a slot hold the requests of its batch, in order.
+    @Proof(
+            contracts = {StartsAscend.class, SlotFitsItsBatch.class, RequestIsFound.class},
+            hides = {"requestIn", "startOf"})
+    record RequestIsInItsSlot(Machine machine, long slot, long position) implements Contract {
+        @Override
+        public boolean requires() {
+            return machine.startOf(slot) <= position && position < machine.startOf(slot + 1);
+        }
+
+        @Override
+        public boolean holds() {
+            int index = (int) (position - machine.startOf(slot));
+            return machine.requestAt(position).equals(machine.batchAt(slot).requests().get(index));
+        }
+
+        @Override
+        public List<?> trigger() {
+            return List.of(machine.batchAt(slot), machine.requestAt(position));
         }
     }
 

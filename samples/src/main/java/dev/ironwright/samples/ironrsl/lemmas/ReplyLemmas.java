@@ -1,8 +1,8 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
+import static dev.ironwright.samples.ironrsl.lemmas.SingleMachine.anyMachine;
 import static dev.ironwright.samples.ironrsl.lemmas.SingleMachine.deduplicates;
 import static dev.ironwright.samples.ironrsl.lemmas.SingleMachine.hasChosenBatches;
-import static dev.ironwright.samples.ironrsl.lemmas.SingleMachine.machineFor;
 import static dev.ironwright.samples.ironrsl.lemmas.SingleMachine.stepsBefore;
 
 import dev.ironwright.protocols.At;
@@ -12,7 +12,6 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.Proof;
 import dev.ironwright.protocols.ProofOnly;
-import dev.ironwright.protocols.SessionTable;
 import dev.ironwright.samples.ironrsl.Application;
 import dev.ironwright.samples.ironrsl.ExecutionInvariants.DecidedOperationWasChosen;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
@@ -27,17 +26,14 @@ import dev.ironwright.samples.ironrsl.lemmas.MachineContracts.DiscardedReplyIsAn
 import dev.ironwright.samples.ironrsl.lemmas.MachineContracts.IgnoredRequestsOnlyGrow;
 import dev.ironwright.samples.ironrsl.lemmas.MachineContracts.MachineStartsEmpty;
 import dev.ironwright.samples.ironrsl.lemmas.MachineContracts.NewestReplyIsStored;
-import dev.ironwright.samples.ironrsl.lemmas.MachineContracts.OnlyExecutionChangesTheApp;
 import dev.ironwright.samples.ironrsl.lemmas.MachineContracts.ReplyFitsRequest;
 import dev.ironwright.samples.ironrsl.lemmas.MachineContracts.RetryGetsStoredReply;
-import dev.ironwright.samples.ironrsl.lemmas.MachineContracts.SlotHoldsItsBatch;
 import dev.ironwright.samples.ironrsl.lemmas.MachineContracts.SlotsAreInOrder;
 import dev.ironwright.samples.ironrsl.lemmas.MachineContracts.StepStoresOnlyItsAnswer;
 import dev.ironwright.samples.ironrsl.lemmas.ReplicaContracts.CacheGainsOnlyNewReplies;
 import dev.ironwright.samples.ironrsl.lemmas.ReplicaContracts.CacheStartsEmpty;
 import dev.ironwright.samples.ironrsl.lemmas.ReplicaContracts.CachedReplyIsTheClients;
 import dev.ironwright.samples.ironrsl.lemmas.ReplicaContracts.RequestKeepsItsParts;
-import dev.ironwright.samples.ironrsl.lemmas.RequestLemmas.DecidedRequestsWereSent;
 import dev.ironwright.samples.ironrsl.lemmas.SingleMachine.Machine;
 import dev.ironwright.samples.ironrsl.lemmas.SingleMachine.Step;
 
@@ -63,7 +59,7 @@ interface ReplyLemmas {
     record StoredRepliesWereComputed(Packets<Message2b> votes, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            var machine = machineFor(votes, bounds);
+            var machine = anyMachine();
             return stepsBefore(machine.length() + 1, machine)
                     .allMatch(step ->
                             machine.storedAt(step.position()).stream()
@@ -84,7 +80,7 @@ interface ReplyLemmas {
             implements Invariant {
         @Override
         public boolean holds() {
-            var machine = machineFor(votes, bounds);
+            var machine = anyMachine();
             return stepsBefore(machine.length(), machine)
                     .allMatch(step -> {
                         var reply = machine.replyAt(step.position());
@@ -100,7 +96,7 @@ interface ReplyLemmas {
     record SeenRequestsAreIgnored(Packets<Message2b> votes, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            var machine = machineFor(votes, bounds);
+            var machine = anyMachine();
             return stepsBefore(machine.length(), machine)
                     .map(Step::position)
                     .allMatch(end ->
@@ -113,17 +109,39 @@ interface ReplyLemmas {
 
     // 2. Each replica is the machine, at the end of some slot.
 
+    /// No replica and no state transfer passes the end of the machine's log.
+    @Proof(uses = DecisionIsInTheLog.class)
+    record ReplicasStayInTheLog(
+            Hosts<Replica> replicas,
+            Packets<AppStateSupply> transfers,
+            Packets<Message2b> votes,
+            Bounds bounds)
+            implements Invariant {
+        @Override
+        public boolean holds() {
+            return !hasChosenBatches(anyMachine(), votes, bounds)
+                    || replicas.states().allMatch(it -> isInLog(it.executor().opsComplete()))
+                            && transfers.messages().allMatch(it -> isInLog(it.opn()));
+        }
+
+        private boolean isInLog(long slot) {
+            return 0 <= slot && slot <= anyMachine().slots();
+        }
+    }
+
     /// A decided batch is the machine's.
-    @Proof(followsFrom = DecidedOperationWasChosen.class)
+    @Proof(followsFrom = {DecidedOperationWasChosen.class, ReplicasStayInTheLog.class})
     record DecisionIsInTheLog(At<Replica> replica, Packets<Message2b> votes, Bounds bounds)
             implements Invariant {
         @Override
         public boolean holds() {
-            var machine = machineFor(votes, bounds);
+            var machine = anyMachine();
             var executor = replica.state().executor();
             return !hasChosenBatches(machine, votes, bounds)
                     || executor.nextOpToExecute().stream()
-                            .allMatch(it -> it.v().equals(machine.batchAt(executor.opsComplete())));
+                            .allMatch(it ->
+                                    SingleMachine.hasBatch(
+                                            machine, executor.opsComplete(), it.v()));
         }
     }
 
@@ -143,7 +161,7 @@ interface ReplyLemmas {
             implements Invariant {
         @Override
         public boolean holds() {
-            var machine = machineFor(votes, bounds);
+            var machine = anyMachine();
             if (!hasChosenBatches(machine, votes, bounds)) return true;
             return replicas.states()
                             .map(Replica::executor)
@@ -170,7 +188,7 @@ interface ReplyLemmas {
             implements Invariant {
         @Override
         public boolean holds() {
-            var machine = machineFor(votes, bounds);
+            var machine = anyMachine();
             long end = progressOf(replica.state(), machine);
             return !hasChosenBatches(machine, votes, bounds)
                     || replica.state().executor().replyCache().replies().entrySet().stream()
@@ -211,7 +229,7 @@ interface ReplyLemmas {
             implements Invariant {
         @Override
         public boolean holds() {
-            var machine = machineFor(votes, bounds);
+            var machine = anyMachine();
             if (!hasChosenBatches(machine, votes, bounds)) return true;
             long end = progressOf(replicas.state(sent.source()), machine);
             var reply = sent.message();
@@ -230,74 +248,6 @@ interface ReplyLemmas {
                     .anyMatch(text ->
                             step.mayRepeat(client, seqno, text)
                                     && sent.message().reply().equals(step.answerTo(text)));
-        }
-    }
-
-    /// Every request in the slots that a replica or a state transfer covers was sent by its client.
-    @Proof(
-            uses = {DecisionIsInTheLog.class, DecidedRequestsWereSent.class},
-            contracts = {MachineStartsEmpty.class, SlotsAreInOrder.class, SlotHoldsItsBatch.class})
-    record ExecutedRequestsWereSent(
-            Hosts<Replica> replicas,
-            Packets<AppStateSupply> transfers,
-            Packets<MessageRequest> sent,
-            Packets<Message2b> votes,
-            Bounds bounds)
-            implements Invariant {
-        @Override
-        public boolean holds() {
-            var machine = machineFor(votes, bounds);
-            if (!hasChosenBatches(machine, votes, bounds)) return true;
-            return replicas.states().allMatch(it -> wereSent(progressOf(it, machine), machine))
-                    && transfers
-                            .messages()
-                            .allMatch(it -> wereSent(machine.startOf(it.opn()), machine));
-        }
-
-        private boolean wereSent(long end, Machine machine) {
-            return stepsBefore(end, machine)
-                    .allMatch(it -> RequestLemmas.wasSent(it.request(), sent, bounds));
-        }
-    }
-
-    /// The application changes only by executing the log's requests in order.
-    @Proof(contracts = OnlyExecutionChangesTheApp.class, byInduction = true)
-    record MachineIsSequential(Packets<Message2b> votes, Bounds bounds) implements Invariant {
-        @Override
-        public boolean holds() {
-            var machine = machineFor(votes, bounds);
-            return stepsBefore(machine.length(), machine)
-                    .allMatch(step -> {
-                        var app = machine.appAt(step.position());
-                        var next = app.handle(step.request().request()).state();
-                        return machine.appAt(step.position() + 1)
-                                .equals(step.executes() ? next : app);
-                    });
-        }
-    }
-
-    /// With `rememberedClients`, no request is executed twice. If its number is not evictable, there
-    /// must be no more clients than that.
-    @Proof(
-            followsFrom = {SeenRequestsAreIgnored.class, ExecutedRequestsWereSent.class},
-            contracts = SlotsAreInOrder.class)
-    record RequestsExecuteAtMostOnce(At<Replica> replica, Packets<Message2b> votes, Bounds bounds)
-            implements Invariant {
-        @Override
-        public boolean holds() {
-            var machine = machineFor(votes, bounds);
-            return !hasChosenBatches(machine, votes, bounds)
-                    || stepsBefore(progressOf(replica.state(), machine), machine)
-                            .filter(it -> it.executes() && isProtected(it.request().seqno()))
-                            .noneMatch(it ->
-                                    it.followsExecutionOf(
-                                            it.request().client(), it.request().seqno()));
-        }
-
-        private boolean isProtected(long seqno) {
-            int capacity = bounds.parameters().rememberedClients();
-            return capacity > 0
-                    && (seqno >= SessionTable.FIRST_EVICTABLE || bounds.clients() <= capacity);
         }
     }
 }

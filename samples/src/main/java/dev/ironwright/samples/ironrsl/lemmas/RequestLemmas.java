@@ -1,12 +1,14 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
+import static dev.ironwright.samples.ironrsl.RslRefinement.wasSent;
+
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.Proof;
 import dev.ironwright.protocols.ProofOnly;
-import dev.ironwright.samples.ironrsl.ExecutionInvariants.DecidedOperationWasChosen;
+import dev.ironwright.protocols.SessionTable;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.ProposalInvariants.BatchInMessage2aIsWithinMaxBatchSize;
 import dev.ironwright.samples.ironrsl.Replica;
@@ -25,24 +27,13 @@ import dev.ironwright.samples.ironrsl.lemmas.ReplicaContracts.RequestKeepsItsPar
 import java.util.List;
 
 /// The proof that replicas invent no request. It follows a request from its packet to the election's
-/// pending requests, the leader's queue, a proposal, a vote and a decision.
+/// pending requests, the leader's queue, a proposal and a vote.
 @ProofOnly
 @Proof(
         of = BatchInMessage2aIsWithinMaxBatchSize.class,
         uses = Received1bVotesWereProposed.class,
         contracts = {BatchKeepsItsRequests.class, ByteLimitAddsNoRequest.class})
 interface RequestLemmas {
-
-    /// Returns true if a request is the logged form of a packet from its client.
-    static boolean wasSent(Request request, Packets<MessageRequest> sent, Bounds bounds) {
-        return sent.stream()
-                .anyMatch(it ->
-                        it.source().equals(request.client())
-                                && it.message().seqno() == request.seqno()
-                                && bounds.parameters()
-                                        .toLoggedRequest(it.message().request())
-                                        .equals(request.request()));
-    }
 
     private static boolean wereSent(
             List<Request> requests, Packets<MessageRequest> sent, Bounds bounds) {
@@ -104,13 +95,19 @@ interface RequestLemmas {
         }
     }
 
-    @Proof(followsFrom = {VotedBatchIsAllowed.class, DecidedOperationWasChosen.class})
-    record DecidedRequestsWereSent(At<Replica> replica, Packets<MessageRequest> sent, Bounds bounds)
+    /// A client sends the command that the specification expects under that number.
+    @Proof
+    record ClientsSendTheirCommands(Packet<MessageRequest> sent, Bounds bounds)
             implements Invariant {
         @Override
         public boolean holds() {
-            return replica.state().executor().nextOpToExecute().stream()
-                    .allMatch(next -> wereSent(next.v().requests(), sent, bounds));
+            long seqno = sent.message().seqno();
+            return hasCommand(seqno) || hasCommand(seqno - SessionTable.FIRST_DISCARDABLE);
+        }
+
+        private boolean hasCommand(long number) {
+            var command = bounds.parameters().application().request(sent.source().index(), number);
+            return sent.message().request().equals(command);
         }
     }
 }

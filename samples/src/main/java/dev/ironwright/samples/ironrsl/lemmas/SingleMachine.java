@@ -1,5 +1,8 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
+import static dev.ironwright.samples.ironrsl.RslSpec.isExpiryError;
+import static dev.ironwright.samples.ironrsl.RslSpec.isIgnored;
+
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Opaque;
 import dev.ironwright.protocols.Packets;
@@ -9,9 +12,9 @@ import dev.ironwright.samples.ironrsl.Application;
 import dev.ironwright.samples.ironrsl.Application.Once;
 import dev.ironwright.samples.ironrsl.Application.Sessions;
 import dev.ironwright.samples.ironrsl.Application.State;
+import dev.ironwright.samples.ironrsl.ChosenLog;
 import dev.ironwright.samples.ironrsl.Client;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
-import dev.ironwright.samples.ironrsl.Parameters;
 import dev.ironwright.samples.ironrsl.Reply;
 import dev.ironwright.samples.ironrsl.Request;
 import dev.ironwright.samples.ironrsl.RequestBatch;
@@ -24,8 +27,8 @@ import java.util.stream.Stream;
 
 /// The single machine that clients cannot tell from the replicas.
 ///
-/// It takes the requests of a log one at a time, and executes or ignores each. The claims hold for
-/// every log that has the chosen batches. By [IronRslLemmas.Agreement], there is such a log.
+/// It takes the requests of a log one at a time, and executes or ignores each. The lemmas hold for
+/// every log that has the chosen batches, so they need not follow the chosen log as it grows.
 @ProofOnly
 public interface SingleMachine {
 
@@ -37,15 +40,8 @@ public interface SingleMachine {
             rememberedClients = Math.max(0, rememberedClients);
         }
 
-        /// Returns some machine. The proof knows nothing about it, and so covers all.
-        @Opaque(arbitrary = true)
-        static Machine any(Parameters parameters) {
-            var text = parameters.toLoggedRequest(parameters.application().request(0, 1));
-            var batch = new RequestBatch(List.of(new Request(HostId.of(Client.class, 0), 1, text)));
-            return new Machine(
-                    parameters.application(),
-                    parameters.rememberedClients(),
-                    List.of(batch, batch));
+        long slots() {
+            return log.size();
         }
 
         RequestBatch batchAt(long slot) {
@@ -126,15 +122,6 @@ public interface SingleMachine {
         return List.copyOf(stored);
     }
 
-    /// Returns true if the tables of a state keep a request from the application.
-    @Opaque
-    static boolean isIgnored(State state, HostId client, long seqno) {
-        return state.newestReply(client).filter(it -> seqno <= it.seqno()).isPresent()
-                || state instanceof Once once
-                        && once.app() instanceof Sessions it
-                        && it.rejection(client, seqno).isPresent();
-    }
-
     /// The step in which a machine takes the request at a position.
     record Step(Machine machine, long position) {
 
@@ -206,12 +193,6 @@ public interface SingleMachine {
         return LongStream.range(0, end).mapToObj(position -> new Step(machine, position));
     }
 
-    /// Returns true for the reply that makes a client throw `SessionExpiredException`.
-    @Opaque
-    static boolean isExpiryError(long seqno, String text) {
-        return text.startsWith("!expired " + seqno + " ");
-    }
-
     /// Returns true if the table cannot forget a request with this number before a position. Clients of
     /// servers use evictable numbers. Lower ones are safe only while the table has room for everybody.
     static boolean deduplicates(long seqno, long end, Machine machine) {
@@ -226,17 +207,34 @@ public interface SingleMachine {
                                                 && it.index() < capacity));
     }
 
-    /// Returns the machine that the claims are about.
-    static Machine machineFor(Packets<Message2b> votes, Bounds bounds) {
-        return Machine.any(bounds.parameters());
+    /// Returns some machine. The proof knows nothing about it, and so covers all.
+    @Opaque(arbitrary = true)
+    static Machine anyMachine() {
+        var request = new Request(HostId.of(Client.class, 0), 1, Application.COUNTER.request(0, 1));
+        var batch = new RequestBatch(List.of(request));
+        return new Machine(Application.COUNTER, 0, List.of(batch, batch));
     }
 
-    /// Returns true if a machine starts like the replicas, and its log has every chosen batch.
+    /// Returns the machine that executes a log.
+    @Opaque
+    static Machine machineOf(ChosenLog log) {
+        var batches = LongStream.range(0, log.length()).mapToObj(log::batchAt).toList();
+        return new Machine(log.application(), log.rememberedClients(), batches);
+    }
+
+    /// Returns true if a machine starts like the replicas, agrees with the chosen batches, and ends
+    /// at a slot that is not chosen.
     static boolean hasChosenBatches(Machine machine, Packets<Message2b> votes, Bounds bounds) {
         return machine.stateAt(0).equals(bounds.parameters().initialState())
                 && machine.rememberedClients() == bounds.parameters().rememberedClients()
+                && machine.slots() >= 0
                 && votes.messages()
                         .filter(vote -> IronRslLemmas.isChosen(vote, votes, bounds))
-                        .allMatch(vote -> vote.val().equals(machine.batchAt(vote.opn())));
+                        .filter(vote -> 0 <= vote.opn() && vote.opn() <= machine.slots())
+                        .allMatch(vote -> hasBatch(machine, vote.opn(), vote.val()));
+    }
+
+    static boolean hasBatch(Machine machine, long slot, RequestBatch batch) {
+        return slot < machine.slots() && batch.equals(machine.batchAt(slot));
     }
 }
