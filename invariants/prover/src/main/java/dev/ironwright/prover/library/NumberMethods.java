@@ -25,20 +25,24 @@ public final class NumberMethods {
     static final Map<String, ToLongFunction<List<Long>>> COMPUTED_FUNCTIONS =
             Map.of(
                     FLOOR_MOD,
-                            operands ->
-                                    operands.get(1) == 0
-                                            ? 0
-                                            : Math.floorMod(operands.get(0), operands.get(1)),
+                    operands ->
+                            operands.get(1) == 0
+                                    ? 0
+                                    : Math.floorMod(operands.get(0), operands.get(1)),
                     REMAINDER,
-                            operands ->
-                                    operands.get(1) == 0 ? 0 : operands.get(0) % operands.get(1),
+                    operands -> operands.get(1) == 0 ? 0 : operands.get(0) % operands.get(1),
+                    ModuloAxioms.QUOTIENT,
+                    operands -> operands.get(1) == 0 ? 0 : operands.get(0) / operands.get(1),
+                    ModuloAxioms.FLOOR_DIV,
+                    operands ->
+                            operands.get(1) == 0
+                                    ? 0
+                                    : Math.floorDiv(operands.get(0), operands.get(1)),
                     STRING_COMPARISON,
-                            operands ->
-                                    Translation.stringOf(operands.get(0))
-                                            .orElse("")
-                                            .compareTo(
-                                                    Translation.stringOf(operands.get(1))
-                                                            .orElse("")));
+                    operands ->
+                            Translation.stringOf(operands.get(0))
+                                    .orElse("")
+                                    .compareTo(Translation.stringOf(operands.get(1)).orElse("")));
 
     private NumberMethods() {}
 
@@ -63,8 +67,7 @@ public final class NumberMethods {
                                     negate(call.integer(0)),
                                     call.integer(0));
                     case "Math.floorMod/2" -> floorMod(call.integer(0), call.integer(1));
-                    case "Math.floorDiv/2" ->
-                            Terms.floorDiv(call.integer(0), positiveConstant(call.integer(1)));
+                    case "Math.floorDiv/2" -> floorDiv(call.integer(0), call.integer(1));
                     case "Math.toIntExact/1", "Integer.valueOf/1", "Long.valueOf/1" ->
                             call.integer(0);
                     case "Integer.compare/2", "Long.compare/2" ->
@@ -153,6 +156,21 @@ public final class NumberMethods {
                 Terms.less(dividend, Terms.ZERO),
                 negate(Terms.floorDiv(negate(dividend), constantDivisor)),
                 Terms.floorDiv(dividend, constantDivisor));
+    }
+
+    /// Evaluates `/` for a variable divisor, in the proof of a contract.
+    public static Term quotient(Term dividend, Term divisor) {
+        Failures.failIf(Terms.equal(divisor, Terms.ZERO));
+        return Term.function(ModuloAxioms.QUOTIENT, false, List.of(dividend, divisor));
+    }
+
+    /// A variable divisor needs products of unknowns, which only a contract's small proof can afford.
+    private static Term floorDiv(Term dividend, Term divisor) {
+        if (divisor.isNumber() || !Translation.unfolds()) {
+            return Terms.floorDiv(dividend, positiveConstant(divisor));
+        }
+        Failures.failIf(Terms.equal(divisor, Terms.ZERO));
+        return Term.function(ModuloAxioms.FLOOR_DIV, false, List.of(dividend, divisor));
     }
 
     private static long positiveConstant(Term divisor) {

@@ -145,8 +145,7 @@ record Operators(SourceIndex sources) {
     private static Term applyInDefinition(BinaryTree expression, Term left, Term right) {
         var kind = expression.getKind();
         if (kind == Tree.Kind.DIVIDE && !right.isNumber()) {
-            Failures.failIf(Terms.equal(right, Terms.ZERO));
-            return uninterpreted(kind, left, right, (a, b) -> b == 0 ? 0 : a / b);
+            return NumberMethods.quotient(left, right);
         }
         return switch (kind) {
             case AND -> uninterpreted(kind, left, right, (a, b) -> a & b);
