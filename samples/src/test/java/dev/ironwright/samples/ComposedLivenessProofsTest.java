@@ -36,14 +36,7 @@ import java.util.stream.IntStream;
 
 /// Proves that Multi-Paxos decides and that IronRSL answers its clients, and seeds bugs that stop them.
 class ComposedLivenessProofsTest {
-    private static final List<String> IN_A_STABLE_VIEW =
-            List.of(
-                    "Phase1Ends",
-                    "ProposalIsExecuted",
-                    "ClientGetsReply",
-                    "QueuedRequestIsAnswered");
-    private static final List<String> IN_ANY_VIEW =
-            List.of("SuspectedViewIsReplaced", "SilentViewIsReplaced");
+    private static final String STABLE_VIEW_THEOREM = "ClientGetsReply";
     private static final ProofRequest ONE_LEMMA =
             ProofRequest.DEFAULT
                     .withCounterexampleSearch(false)
@@ -100,33 +93,20 @@ class ComposedLivenessProofsTest {
     @ParameterizedTest
     @MethodSource("solverSeeds")
     void ironRslAnswersItsClients(int seed) {
-        var theorems = Values.concat(IN_A_STABLE_VIEW, IN_ANY_VIEW);
-        var report =
-                prove(
-                        Loader.load("iron-rsl"),
-                        ProofRequest.DEFAULT.withProperties(theorems).withSeed(seed));
+        var request =
+                ProofRequest.DEFAULT.withProperties(List.of(STABLE_VIEW_THEOREM)).withSeed(seed);
+
+        var report = prove(Loader.load("iron-rsl"), request);
 
         assertEquals(new ProofOutcome.Proved(), report.outcome());
-        assertEquals(
-                Map.of("scheduler", "free", "fair", "true", "joinsSuspicion", "true"),
-                report.findings().fixedBounds());
-        for (var theorem : theorems) {
-            var argument = argumentOf(report, theorem);
-            boolean isStable = IN_A_STABLE_VIEW.contains(theorem);
-            assertEquals(
-                    isStable,
-                    Values.map(argument.assumptions(), ClaimType::name).contains("StableView"));
-            // With fair view timeouts, a stable view would imply a reply whatever the leader does.
-            assertFalse(
-                    isStable
-                            && argument.fairness()
-                                    .contains("weak fairness of CheckForViewTimeout"));
-            // No remark says that a witness is missing.
-            assertTrue(
-                    argument.caveats().stream().allMatch(it -> it.contains("`maxIntegerVal`")),
-                    argument::toString);
-        }
-        assertEquals(1, argumentOf(report, "ClientGetsReply").caveats().size());
+        assertEquals(Map.of("scheduler", "free", "fair", "true"), report.findings().fixedBounds());
+        var argument = argumentOf(report, STABLE_VIEW_THEOREM);
+        assertTrue(Values.map(argument.assumptions(), ClaimType::name).contains("StableView"));
+        // With fair view timeouts, a stable view would imply a reply whatever the leader does.
+        assertFalse(argument.fairness().contains("weak fairness of CheckForViewTimeout"));
+        // No remark says that a witness is missing.
+        assertEquals(1, argument.caveats().size());
+        assertTrue(argument.caveats().getFirst().contains("`maxIntegerVal`"), argument::toString);
     }
 
     /// The columns are the lemma that stays open, a text and its replacement.
@@ -144,27 +124,14 @@ class ComposedLivenessProofsTest {
                     StateIsSupplied ~ opsComplete() < request.opn() ~ opsComplete() <= request.opn()
                     LogIsTruncated ~ nthHighestCheckpoint(c.quorum()) ~ nthHighestCheckpoint(c.replicas().size())
                     BatchTimerStarts ~ return !requestQueue.isEmpty() && incompleteBatchTimer.isEmpty(); ~ return false;
-                    QueuedRequestIsAnswered ~ append(requestQueue, request) ~ dev.ironwright.protocols.Values.prepend(request, requestQueue)
                     NotedRequestIsKept ~ skip(batch.requests().size() ~ $0 + 1
                     ExecutionReplies ~ replySends.add( ~ if (reply.seqno() != 1000) $0
-                    SuspicionIsSent ~ election().currentViewSuspectors().contains(myIndex) ~ false
-                    ViewIsLeft ~ currentViewSuspectors().size() < c.quorum() ~ currentViewSuspectors().size() <= c.quorum()
-                    RequestIsOverdue ~ ::requestsReceivedPrevEpochs, requestsReceivedThisEpoch) ~ ::requestsReceivedPrevEpochs, List.of())
                     LeaderStaysInPhase2 ~ isLive(it)) .count() >= bounds.quorum() ~ $0 - 1
                     LeaderStarts ~ leads(it) && isLive(it) ~ leads(it)
-                    AcceptorVotes ~ return !someHasLeft(replicas) ~ return true
+                    AcceptorVotes ~ !someHasLeft(replicas) && replicas.stream() .anyMatch( ~ replicas.stream().anyMatch(
                     """)
     void bugOrWeakerAssumptionLeavesItsLemmaOpen(String lemma, String text, String replacement) {
         assertOpen(EditedSamples.load("iron-rsl", text, replacement), ONE_LEMMA, lemma);
-    }
-
-    @Tag("long")
-    @Test
-    void replicaThatWaitsForATransferNeverSuspects() {
-        assertOpen(Loader.load("iron-rsl:waits-for-transfer"), ONE_LEMMA, "RequestIsOverdue");
-        var olderServers =
-                ONE_LEMMA.withFixedBounds(Map.of("scheduler", "free", "joinsSuspicion", "false"));
-        assertOpen(Loader.load("iron-rsl"), olderServers, "RequestIsOverdue");
     }
 
     private static void assertOpen(Loaded model, ProofRequest request, String lemma) {
@@ -182,8 +149,7 @@ class ComposedLivenessProofsTest {
         var lemmas =
                 """
                 SlotIsDecided LeaderStaysInPhase2 AcceptorVotes StateIsRequested StateIsSupplied LogIsTruncated
-                BatchTimerStarts QueuedRequestIsAnswered NotedRequestIsKept ExecutionReplies SuspicionIsSent
-                ViewIsLeft RequestIsOverdue LeaderStarts
+                BatchTimerStarts NotedRequestIsKept ExecutionReplies LeaderStarts
                 """;
         var report =
                 prove(
@@ -211,7 +177,7 @@ class ComposedLivenessProofsTest {
     /// The exhaustive search confirms what the prover's walks find. It can afford only the first view.
     @Tag("long")
     @Test
-    void someExecutionOfIronRslSatisfiesTheAssumptionsOfEachTheorem() {
+    void someExecutionOfIronRslSatisfiesTheAssumptionsOfItsTheorem() {
         var model =
                 EditedSamples.load(
                         "iron-rsl",
@@ -221,10 +187,7 @@ class ComposedLivenessProofsTest {
                 new HashMap<>(Map.of("fair", "true", "clientsListen", "true", "stopped", "2"));
         List.of("contacts", "acceptors", "learners", "heartbeats")
                 .forEach(it -> settings.put(it, "0,1"));
-        assertWitnessed(model, settings, IN_A_STABLE_VIEW);
-
-        settings.putAll(Map.of("timeouts", "0,1", "viewChanges", "1", "slots", "0"));
-        assertWitnessed(model, settings, IN_ANY_VIEW);
+        assertWitnessed(model, settings, List.of(STABLE_VIEW_THEOREM));
     }
 
     private static void assertWitnessed(

@@ -51,7 +51,7 @@ class IronRslAnswersTest {
 
     @ParameterizedTest
     @MethodSource("solverSeeds")
-    void clientIsAnsweredWithoutAStableView(int seed) {
+    void clientIsAnsweredAfterAnyLossWithAnySettings(int seed) {
         var request =
                 ProofRequest.DEFAULT.withProperties(List.of("ClientIsAnswered")).withSeed(seed);
 
@@ -59,27 +59,20 @@ class IronRslAnswersTest {
 
         assertEquals(new ProofOutcome.Proved(), report.outcome());
         assertEquals(Map.of("scheduler", "free", "fair", "true"), report.findings().fixedBounds());
+        assertEquals(List.of(), report.testedContractsOf("ClientIsAnswered"));
         var theorem = report.findings().livenessProofs().getLast();
         assertEquals(
-                "CloseClocks FewAreDown LiveQuorum NoLogLimit NoQueueLimit RegularHeartbeats"
-                        + " Synchrony TakePart",
+                "CloseClocks FewAreDown LiveQuorum RegularHeartbeats Synchrony TakePart",
                 String.join(" ", Values.map(theorem.assumptions(), ClaimType::name)));
         assertTrue(
                 theorem.caveats().stream().allMatch(it -> it.startsWith("Bound as rank")),
                 theorem::toString);
     }
 
-    @Test
-    void slotsOfTheUnchangedSampleAreExecutedInTime() {
-        var request = ProofRequest.DEFAULT.withProperties(List.of("ViewExecutesInTime"));
-
-        assertEquals(new ProofOutcome.Proved(), prove(Loader.load("iron-rsl"), request).outcome());
-    }
-
     /// Its fairness concerns the packets of one view, so that view cannot be chosen afterwards.
     @Test
     void theoremIsRejectedForTheUnchangedSample() {
-        var request = LEMMAS_ONLY.withProperties(List.of("ClientIsAnswered"));
+        var request = LEMMAS_ONLY.withProperties(List.of("ReplyIsSent"));
 
         var error =
                 assertThrows(MistakeException.class, () -> prove(Loader.load("iron-rsl"), request));
@@ -99,8 +92,8 @@ class IronRslAnswersTest {
         assertEquals(Optional.of("PendingRequestIsKept"), obligation.orElseThrow().claimName());
     }
 
-    /// The first three edits are the bugs `same-timeout`, `hides-its-suspicion` and
-    /// `needs-everybody`. The last one allows one period too few for a slot.
+    /// The first four edits are the bugs `same-timeout`, `hides-its-suspicion`, `needs-everybody` and
+    /// `waits-for-transfer`. The last one allows one period too few for a slot.
     @Test
     void eachBugLeavesItsLemmaOpen() {
         var model =
@@ -112,21 +105,63 @@ class IronRslAnswersTest {
                         "false",
                         "votes < c.quorum()",
                         "votes <= c.quorum()",
+                        "!election.currentViewSuspectors().isEmpty()",
+                        "false",
+                        "currentViewSuspectors().size() < c.quorum()",
+                        "currentViewSuspectors().size() <= c.quorum()",
+                        "::requestsReceivedPrevEpochs, requestsReceivedThisEpoch)",
+                        "::requestsReceivedPrevEpochs, List.of())",
                         "6L * maxPeriod()",
                         "5L * maxPeriod()");
-        var broken =
-                List.of(
-                        "StuckViewIsFinal",
-                        "SuspicionIsReported",
-                        "DecidesInTime",
-                        "ExecutesInTime");
 
-        var report = prove(model, LEMMAS_ONLY.withProperties(Values.append(broken, "ViewArrives")));
+        assertOnlyOpen(
+                model,
+                "StuckViewIsFinal",
+                "SuspicionIsReported",
+                "DecidesInTime",
+                "ReplicaSuspects",
+                "QuorumEndsView",
+                "RequestBecomesOverdue",
+                "ExecutesInTime");
+    }
+
+    /// The edits let the scheduler be slower than heartbeats, let state requests postpone every
+    /// heartbeat, allow no time for evicted votes, and rely on a lost reply and an early ballot.
+    @Test
+    void lossAndSettingsNeedTheirConditions() {
+        var model =
+                EditedSamples.load(
+                        VARIANT,
+                        "maxPeriod() <= parameters.heartbeatPeriod()",
+                        "true",
+                        "catchUpPause() < 4 * c.replicas().size()",
+                        "catchUpPause() < 1",
+                        "return span(0, truncations, retry);",
+                        "return 0;",
+                        "return isAnswer(it) && !isLost(it);",
+                        "return isAnswer(it);",
+                        "viewOf(replica).equals(view()) && isLate(view())",
+                        "viewOf(replica).equals(view())");
+
+        assertOnlyOpen(
+                model,
+                "HeartbeatIsDueSoon",
+                "HeartbeatIsDue",
+                "LearnsInTime",
+                "AnswerArrives",
+                "JoinsInTime");
+    }
+
+    /// One further lemma shows that the edits do not break every proof.
+    private static void assertOnlyOpen(Loaded model, String... broken) {
+        var lemmas = Values.append(List.of(broken), "ViewArrives");
+
+        var report = prove(model, LEMMAS_ONLY.withProperties(lemmas));
 
         assertFalse(report.isProved());
         var failures = report.findings().livenessFailures();
         assertEquals(
-                Set.copyOf(broken),
+                Set.of(broken),
                 Set.copyOf(Values.map(failures, ProofFindings.LivenessFailure::claim)));
     }
 }

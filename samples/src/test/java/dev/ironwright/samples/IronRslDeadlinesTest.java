@@ -24,15 +24,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Proves the time bounds of IronRSL, and shows that its lemmas give no tighter ones.
+/// Proves the time bound of IronRSL, and shows that its lemmas give no tighter one.
 @Tag("long")
 class IronRslDeadlinesTest {
-    private static final List<String> THEOREMS =
-            List.of(
-                    "Phase1EndsInTime",
-                    "LongTimerOutlastsPhase1",
-                    "ViewSpreadsInTime",
-                    "SlotIsLearnedInTime");
     private static final String PHASE_1_BOUND = "timerStart(leader) + 2L * maxDelay()";
 
     private static ProofReport prove(Loaded model, ProofRequest request) {
@@ -40,8 +34,10 @@ class IronRslDeadlinesTest {
     }
 
     @Test
-    void boundsAreProvedWithoutAStableView() {
-        var report = prove(Loader.load("iron-rsl"), ProofRequest.DEFAULT.withProperties(THEOREMS));
+    void slotsOfTheUnchangedSampleAreExecutedInTime() {
+        var request = ProofRequest.DEFAULT.withProperties(List.of("ViewExecutesInTime"));
+
+        var report = prove(Loader.load("iron-rsl"), request);
 
         assertEquals(new ProofOutcome.Proved(), report.outcome());
         assertEquals(Map.of("scheduler", "free", "fair", "true"), report.findings().fixedBounds());
@@ -50,12 +46,7 @@ class IronRslDeadlinesTest {
                 .livenessProofs()
                 .forEach(it -> assertEquals(Optional.empty(), it.remarkOf(Remark.Kind.NO_WITNESS)));
         assertEquals(
-                List.of(
-                        "LiveQuorum",
-                        "PromptProposals",
-                        "RegularHeartbeats",
-                        "Synchrony",
-                        "TakePart"),
+                List.of("CloseClocks", "LiveQuorum", "RegularHeartbeats", "Synchrony", "TakePart"),
                 report.findings().livenessProofs().stream()
                         .flatMap(it -> it.assumptions().stream())
                         .map(ClaimType::name)
@@ -92,23 +83,13 @@ class IronRslDeadlinesTest {
         var model =
                 EditedSamples.load(
                         "iron-rsl",
-                        "epochLength() > 2L * maxDelay()",
-                        "$0 - 1",
-                        "heartbeatTime(leader, bounds) + maxDelay()",
-                        "$0 - 1",
-                        "2L * maxDelay() + proposalTime(opn)",
+                        "heartbeatWait(bounds) + maxPeriod() + maxDelay()",
                         "$0 - 1",
                         "clock < self.nextHeartbeatTime()",
                         "$0 + 1",
                         "clock >= deadline",
                         "$0 + 1");
-        var broken =
-                List.of(
-                        "LongTimerOutlastsPhase1",
-                        "ViewSpreadsInTime",
-                        "SlotIsLearnedInTime",
-                        "HeartbeatIsInTime",
-                        "ProposesInTime");
+        var broken = List.of("FollowsInTime", "HeartbeatIsInTime", "NominatesInTime");
         var request =
                 ProofRequest.DEFAULT
                         .withProperties(Values.append(broken, "Phase1EndsInTime"))

@@ -39,14 +39,17 @@ import java.util.stream.Stream;
 /// bound is vacuous.
 ///
 /// The first leader is not live. It serves one request without telling the third replica, and
-/// stops once the second has truncated its log. The executions keep all time limits, because every
-/// other step is taken before the clocks tick once more.
+/// stops after it has proposed a second one. Its replies and the votes for that slot are lost.
+/// The executions keep all time limits, because every other step is taken before the clocks tick
+/// once more.
 @Tag("long")
 class IronRslWitnessTest {
     private static final int LAST_TICK = 16;
+    private static final int START = 3;
     private static final int SEED_COUNT = 6;
+    private static final String LOST_VOTE = "Message2b[bal=1.0, opn=1,";
     private static final HostId FIRST_LEADER = new HostId("replica", 0);
-    private static final HostId EARLY_CLIENT = new HostId("client", 1);
+    private static final HostId LATE_CLIENT = new HostId("client", 0);
     private static final Map<String, String> SETTINGS =
             Map.of(
                     "fair", "true",
@@ -54,6 +57,7 @@ class IronRslWitnessTest {
                     "clients", "3",
                     "contacts", "0,1,2",
                     "heartbeats", "0,1,2",
+                    "idleHeartbeats", "true",
                     "timeouts", "1,2",
                     "viewChanges", "1",
                     "baselineViewTimeoutPeriod", "3",
@@ -63,7 +67,13 @@ class IronRslWitnessTest {
     void everyDeadlineHasWorkAndIsMetInExecutionsThatAnswer() {
         var loaded =
                 EditedSamples.load(
-                        "iron-rsl:unsaturated", "return replica != 2;", "return replica != 0;");
+                        "iron-rsl:unsaturated",
+                        "return replica != 2;",
+                        "return replica != 0;",
+                        "synchronyStart() { return 0;",
+                        "synchronyStart() { return " + START + ";",
+                        "MessageReply reply) { return false;",
+                        "MessageReply reply) { return source.index() == 0;");
         var model = NowClocks.bind(Prover.modelWithProofOnlyClaims(loaded));
         var deadlines = Values.filter(model.claims(), it -> it.is(Deadline.class));
         var idle = new TreeSet<>(Values.map(deadlines, ClaimType::name));
@@ -71,7 +81,7 @@ class IronRslWitnessTest {
                 idle.containsAll(List.of("SuppliesInTime", "EntersInTime", "ViewExecutesInTime")));
 
         for (int seed = 0; seed < SEED_COUNT; seed++) {
-            var instance = instanceOf(model, 1 + seed % 2);
+            var instance = instanceOf(model, seed % 2 == 0 ? 1 : 9);
             var execution = new Execution(instance, run(instance, new Random(seed)));
             for (var claim : Values.filter(model.claims(), it -> !it.timeLimits().isEmpty())) {
                 assertTrue(TimelyWalks.holdIn(instance, claim.assumptions()), claim::name);
@@ -110,7 +120,7 @@ class IronRslWitnessTest {
         var generator = new SuccessorGenerator(instance.claiming(List.of()));
         var states = new ArrayList<>(generator.initialStates());
         for (int tick = 0; tick < LAST_TICK; tick++) {
-            boolean isFirstLeaderUp = tick < 3;
+            boolean isFirstLeaderUp = tick < START;
             while (true) {
                 var state = states.getLast();
                 var due =
@@ -140,13 +150,16 @@ class IronRslWitnessTest {
             return false;
         }
         var source = step.received().map(it -> it.source());
-        if (step.host().equals(FIRST_LEADER)) {
-            boolean isOtherRequest =
-                    source.filter(it -> it.role().equals("client") && !it.equals(EARLY_CLIENT))
-                            .isPresent();
-            return isFirstLeaderUp && !isOtherRequest;
+        // The edited sample has its own classes, so the vote is recognized by its text.
+        if (step.received().stream()
+                .anyMatch(it -> it.message().toString().startsWith(LOST_VOTE))) {
+            return false;
         }
-        return !(source.equals(Optional.of(FIRST_LEADER)) && step.host().index() == 2);
+        if (step.host().equals(FIRST_LEADER)) {
+            return isFirstLeaderUp && !source.equals(Optional.of(LATE_CLIENT));
+        }
+        boolean isLost = step.host().index() == 2 || step.host().role().equals("client");
+        return !(source.equals(Optional.of(FIRST_LEADER)) && isLost);
     }
 
     /// The states of an execution, in which claims can be evaluated.

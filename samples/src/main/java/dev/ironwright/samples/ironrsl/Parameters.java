@@ -116,7 +116,7 @@ public record Parameters(
 
     /// True when it is this replica's turn to be asked for its state.
     @Opaque
-    boolean shouldRequestState(int replica, int replicas, long clock) {
+    public boolean shouldRequestState(int replica, int replicas, long clock) {
         long periodIndex = clock / heartbeatPeriod % catchUpPause;
         return catchesUp && periodIndex == (long) replica * catchUpPause / replicas;
     }

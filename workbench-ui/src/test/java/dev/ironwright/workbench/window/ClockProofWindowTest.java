@@ -175,7 +175,7 @@ class ClockProofWindowTest {
     @Tag("long")
     @ParameterizedTest
     @CsvSource({
-        "iron-rsl:unsaturated, ClientIsAnswered,        LateViewIsStable",
+        "iron-rsl:unsaturated, ClientIsAnswered,        ReplyIsSent",
         "iron-kv,              EveryMessageIsDelivered, RetainedIsResent",
         "view-change,          RequestIsAnswered,       LateViewExists"
     })

@@ -6,7 +6,6 @@ import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.hasDecided;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isLive;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isVote;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.view;
-import static dev.ironwright.samples.ironrsl.lemmas.Phase2Deadlines.hasCounted;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.maxDelay;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.maxPeriod;
 
@@ -28,22 +27,31 @@ import dev.ironwright.samples.ironrsl.SchedulerActions.MaybeMakeDecision;
 import dev.ironwright.samples.ironrsl.lemmas.IronRslLemmas.ProposedSlotPrecedesNextSlot;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessAssumptions.LiveQuorum;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessAssumptions.TakePart;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.EmptyListStaysEmpty;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessInvariants.BallotsAreWithinView;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessInvariants.ProposalsLeaveNoGap;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessInvariants.ProposerFollowsView;
 import dev.ironwright.samples.ironrsl.lemmas.Phase1Deadlines.Phase1EndsInTime;
+import dev.ironwright.samples.ironrsl.lemmas.ProgressInvariants.LogsAreBounded;
 import dev.ironwright.samples.ironrsl.lemmas.ProposalDeadlines.ProposalIsInTime;
-import dev.ironwright.samples.ironrsl.lemmas.ReplicaContracts.ExecutionAddsNoRequest;
 import dev.ironwright.samples.ironrsl.lemmas.SlotDeadlines.ReachesInTime;
 import dev.ironwright.samples.ironrsl.lemmas.SlotTerms.CloseClocks;
-import dev.ironwright.samples.ironrsl.lemmas.SlotTerms.NoLogLimit;
 import dev.ironwright.samples.ironrsl.lemmas.SlotTerms.SlotStep;
+import dev.ironwright.samples.ironrsl.lemmas.SlotTerms.SpanGrows;
 import dev.ironwright.samples.ironrsl.lemmas.SlotTerms.SpanIsNotNegative;
 import dev.ironwright.samples.ironrsl.lemmas.TimingTerms.Synchrony;
 
 /// The time bound within which a live replica decides a slot.
 @ProofOnly
 interface DecisionDeadlines {
+
+    static boolean hasCounted(At<Replica> leader, At<Replica> voter, long opn) {
+        var learner = leader.state().learner();
+        return hasDecided(leader, opn)
+                || learner.maxBallotSeen().equals(view())
+                        && learner.learnerTupleAt(opn).stream()
+                                .anyMatch(it -> it.received2bMessageSenders().contains(voter.id()));
+    }
 
     /// A live acceptor votes.
     @Proof(
@@ -56,7 +64,7 @@ interface DecisionDeadlines {
                 BallotsAreWithinView.class,
                 ProposalIsInTime.class
             },
-            contracts = {ExecutionAddsNoRequest.class, SpanIsNotNegative.class})
+            contracts = {EmptyListStaysEmpty.class, SpanIsNotNegative.class})
     record AcceptsInTime(
             At<Replica> leader,
             At<Replica> replica,
@@ -91,7 +99,7 @@ interface DecisionDeadlines {
         }
     }
 
-    /// A live learner counts the vote.
+    /// A live learner counts the vote, and does so again if a truncation evicts it.
     @Proof(
             uses = {
                 Synchrony.class,
@@ -99,12 +107,14 @@ interface DecisionDeadlines {
                 ProposerFollowsView.class,
                 Phase1EndsInTime.class,
                 CloseClocks.class,
-                NoLogLimit.class,
                 BallotsAreWithinView.class,
                 ProposedSlotPrecedesNextSlot.class,
-                AcceptsInTime.class
+                AcceptsInTime.class,
+                LogsAreBounded.class,
+                ReachesInTime.class,
+                DecisionIsInTime.class
             },
-            contracts = {ExecutionAddsNoRequest.class, SpanIsNotNegative.class})
+            contracts = {EmptyListStaysEmpty.class, SpanIsNotNegative.class, SpanGrows.class})
     record LearnsInTime(
             At<Replica> leader,
             At<Replica> replica,
@@ -129,7 +139,7 @@ interface DecisionDeadlines {
 
         @Override
         public long due() {
-            return proposalTime(opn) + 2L * maxDelay();
+            return countingTime(replica, opn);
         }
 
         @Helpful
@@ -149,9 +159,10 @@ interface DecisionDeadlines {
                 LiveQuorum.class,
                 BallotsAreWithinView.class,
                 ReachesInTime.class,
-                LearnsInTime.class
+                LearnsInTime.class,
+                LogsAreBounded.class
             },
-            contracts = {ExecutionAddsNoRequest.class, SpanIsNotNegative.class})
+            contracts = {EmptyListStaysEmpty.class, SpanIsNotNegative.class, SpanGrows.class})
     @Helpful(MaybeMakeDecision.class)
     record DecidesInTime(
             At<Replica> replica,
@@ -176,7 +187,7 @@ interface DecisionDeadlines {
 
         @Override
         public long due() {
-            return proposalTime(opn) + 2L * maxDelay() + maxPeriod();
+            return countingTime(replica, opn) + maxPeriod();
         }
     }
 
@@ -188,8 +199,10 @@ interface DecisionDeadlines {
                 ProposalIsInTime.class,
                 AcceptsInTime.class,
                 LearnsInTime.class,
-                DecidesInTime.class
-            })
+                DecidesInTime.class,
+                LogsAreBounded.class
+            },
+            contracts = SpanIsNotNegative.class)
     record DecisionIsInTime(
             At<Replica> leader,
             At<Replica> replica,
@@ -211,7 +224,7 @@ interface DecisionDeadlines {
 
         @Override
         public long due() {
-            return proposalTime(opn) + 2L * maxDelay() + maxPeriod();
+            return countingTime(replica, opn) + maxPeriod();
         }
     }
 }

@@ -3,11 +3,12 @@ package dev.ironwright.samples.ironrsl.lemmas;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.election;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.executed;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.hasAnswer;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.hasExecutedNewBatch;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.hasLeft;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isAnswer;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isLive;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isLiveIndex;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isOverdue;
-import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isReplied;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isSentTo;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isSentToAll;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isUsable;
@@ -16,13 +17,20 @@ import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.max;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.theClient;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.view;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.viewOf;
+import static dev.ironwright.samples.ironrsl.lemmas.OverdueProgress.isAnswered;
 import static dev.ironwright.samples.ironrsl.lemmas.TimeoutProgress.stuckView;
 import static dev.ironwright.samples.ironrsl.lemmas.TimerDeadlines.patience;
+import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.isLate;
+import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.isLost;
+import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.lastEarlySeqno;
+import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.synchronyStart;
+import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.timerStart;
 
 import dev.ironwright.protocols.Assumed;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Chooses;
 import dev.ironwright.protocols.EventuallyAlways;
+import dev.ironwright.protocols.Helpful;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.LeadsTo;
@@ -37,11 +45,20 @@ import dev.ironwright.samples.ironrsl.Client;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.Replica;
 import dev.ironwright.samples.ironrsl.RslMessage.Heartbeat;
+import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
 import dev.ironwright.samples.ironrsl.RslMessage.MessageReply;
 import dev.ironwright.samples.ironrsl.RslMessage.MessageRequest;
+import dev.ironwright.samples.ironrsl.lemmas.IronRslLemmas.ProposedSlotPrecedesNextSlot;
+import dev.ironwright.samples.ironrsl.lemmas.IronRslLemmas.ProposerOwnsItsBallot;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessAssumptions.LiveQuorum;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessAssumptions.TakePart;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.BoundKeepsARequest;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessInvariants.ProposerFollowsView;
 import dev.ironwright.samples.ironrsl.lemmas.OverdueProgress.RequestBecomesOverdue;
-import dev.ironwright.samples.ironrsl.lemmas.RequestProgress.ReplyArrives;
+import dev.ironwright.samples.ironrsl.lemmas.OverdueProgress.RequestIsNoted;
+import dev.ironwright.samples.ironrsl.lemmas.OverdueProgress.SynchronyBegins;
+import dev.ironwright.samples.ironrsl.lemmas.ProgressInvariants.ExecutionIsBounded;
+import dev.ironwright.samples.ironrsl.lemmas.ProgressInvariants.NewBatchIsNotExecuted;
 import dev.ironwright.samples.ironrsl.lemmas.TimeoutProgress.ViewEnds;
 import dev.ironwright.samples.ironrsl.lemmas.TimerDeadlines.DoubledTimerRuns;
 import dev.ironwright.samples.ironrsl.lemmas.TimerDeadlines.ReplicaWaitsInTime;
@@ -64,7 +81,7 @@ interface LateViewProgress {
         }
     }
 
-    /// Returns a timeout that has doubled, and that suffices for a reply.
+    /// Returns a timeout that has doubled, and that suffices for a new batch.
     static long longTimer(Bounds bounds) {
         return Math.max(
                         patience(max(bounds) + 1, bounds),
@@ -76,18 +93,23 @@ interface LateViewProgress {
         return replicas.stream().anyMatch(it -> !isUsable(executed(it), bounds));
     }
 
-    /// The replica still needs a view change: to double its timer, or to pass the late view.
+    /// The replica still needs a view change: to make a request overdue, to double its timer, or to
+    /// pass the late view.
     static boolean isStuck(At<Replica> replica, Packets<MessageReply> replies, Bounds bounds) {
         return isLive(replica)
-                && !isReplied(replies)
-                && (election(replica).epochLength() < longTimer(bounds) || !hasLeft(replica));
+                && !isAnswered(replies)
+                && (!isOverdue(replica)
+                        || election(replica).epochLength() < longTimer(bounds)
+                        || !hasLeft(replica));
     }
 
-    /// The replica has not left the late view, and knows of no live replica that suspects it.
+    /// The replica has not left the late view, entered it only after synchrony began, and knows of
+    /// no live replica that suspects it.
     static boolean trustsView(At<Replica> replica) {
         var suspectors = election(replica).currentViewSuspectors();
         return viewOf(replica).isBefore(view())
                 || viewOf(replica).equals(view())
+                        && timerStart(replica) >= synchronyStart()
                         && suspectors.stream().noneMatch(it -> isLiveIndex(it));
     }
 
@@ -137,8 +159,11 @@ interface LateViewProgress {
                 Synchrony.class,
                 ViewsNameReplicas.class,
                 DoubledTimerRuns.class,
-                RequestBecomesOverdue.class
-            })
+                RequestBecomesOverdue.class,
+                RequestIsNoted.class,
+                ExecutionIsBounded.class
+            },
+            contracts = BoundKeepsARequest.class)
     record StuckViewIsFinal(
             At<Replica> replica,
             Packets<MessageRequest> requests,
@@ -170,8 +195,13 @@ interface LateViewProgress {
         @Rank
         long doublingsLeft() {
             boolean waits =
-                    isLive(replica) && isSentTo(replica, requests, bounds) && !isReplied(replies);
+                    isLive(replica) && isSentTo(replica, requests, bounds) && !isAnswered(replies);
             return waits ? Math.max(0, longTimer(bounds) - election(replica).epochLength()) : 0;
+        }
+
+        @Rank
+        long executionsLeft() {
+            return max(bounds) - executed(replica);
         }
 
         @Rank
@@ -208,7 +238,7 @@ interface LateViewProgress {
     }
 
     /// So every live timer gets long. This does not mention the late view, which depends on it.
-    @Proof(uses = {NoReplicaIsStuck.class, RequestBecomesOverdue.class})
+    @Proof(uses = NoReplicaIsStuck.class)
     record TimersGetLong(
             At<Replica> replica,
             Hosts<Replica> replicas,
@@ -220,7 +250,7 @@ interface LateViewProgress {
         public boolean from() {
             return isLive(replica)
                     && isSentToAll(replicas, requests, bounds)
-                    && !isReplied(replies);
+                    && !isAnswered(replies);
         }
 
         @Override
@@ -229,8 +259,9 @@ interface LateViewProgress {
         }
     }
 
-    /// Once the timers are long, take a view of a live leader that no replica has reached. No live
-    /// replica suspects it before the reply, so no replica leaves it.
+    /// Once the timers are long and a live replica has stopped executing, take a late view that it
+    /// leads and that no replica has reached. No live replica suspects that view before the leader
+    /// executes a batch of its own, which it never does. So no replica leaves the view.
     @Proof(
             uses = {
                 Synchrony.class,
@@ -238,13 +269,21 @@ interface LateViewProgress {
                 FewAreDown.class,
                 ViewsNameReplicas.class,
                 HeartbeatViewIsReached.class,
+                ExecutionIsBounded.class,
+                ProposerFollowsView.class,
+                ProposedSlotPrecedesNextSlot.class,
+                NewBatchIsNotExecuted.class,
                 DoubledTimerRuns.class,
+                SynchronyBegins.class,
                 TimersGetLong.class,
-                ReplicaWaitsInTime.class
+                ReplicaWaitsInTime.class,
+                ProposerOwnsItsBallot.class
             })
     record LateViewIsStable(
+            At<Replica> leader,
             Hosts<Replica> replicas,
             Packets<Heartbeat> heartbeats,
+            Packets<Message2a> proposals,
             Packets<MessageRequest> requests,
             Packets<MessageReply> replies,
             Bounds bounds)
@@ -257,23 +296,21 @@ interface LateViewProgress {
         @Override
         public Ballot witness() {
             long seqno = replicas.stream().mapToLong(it -> viewOf(it).seqno()).max().orElse(0);
-            int leader =
-                    IntStream.range(0, bounds.replicas())
-                            .filter(it -> isLiveIndex(it))
-                            .max()
-                            .orElse(0);
-            return new Ballot(seqno + 1, leader);
+            return new Ballot(Math.max(seqno, lastEarlySeqno()) + 1, leader.id().index());
         }
 
         @Override
         public boolean holds() {
             boolean isSettled =
-                    !isSentToAll(replicas, requests, bounds)
-                            || isReplied(replies)
+                    !isLive(leader)
+                            || !isSentToAll(replicas, requests, bounds)
+                            || isAnswered(replies)
                             || areSlotsUsedUp(replicas, bounds);
-            return replicas.stream().anyMatch(it -> isLive(it) && leads(it))
+            return leads(leader)
+                    && isLate(view())
                     && (isSettled
-                            || replicas.stream().allMatch(it -> trustsView(it))
+                            || !hasExecutedNewBatch(leader, proposals)
+                                    && replicas.stream().allMatch(it -> trustsView(it))
                                     && heartbeats.stream().allMatch(it -> isHarmless(it)));
         }
 
@@ -281,15 +318,64 @@ interface LateViewProgress {
         int awaitedRequests() {
             return isSentToAll(replicas, requests, bounds) ? 0 : 1;
         }
+
+        @Rank
+        long executionsLeft() {
+            return max(bounds) - executed(leader);
+        }
     }
 
-    /// A client that has sent a request to every live replica gets a reply to it, or to a later one,
-    /// unless the slot numbers run out. No view is assumed to be stable. This is a theorem of the
-    /// variant `unsaturated`, so it covers the sample only until a time, a timeout, a view number or
-    /// the number of pending requests saturates at `maxIntegerVal`.
+    /// But every view ends while there is no reply.
+    @Proof(uses = {LateViewIsStable.class, NoReplicaIsStuck.class})
+    record ReplyIsSent(
+            At<Replica> leader,
+            Hosts<Replica> replicas,
+            Packets<MessageRequest> requests,
+            Packets<MessageReply> replies,
+            Bounds bounds)
+            implements Settles {
+        @Override
+        public boolean from() {
+            return isLive(leader) && isSentToAll(replicas, requests, bounds);
+        }
+
+        @Override
+        public boolean to() {
+            return isAnswered(replies) || areSlotsUsedUp(replicas, bounds);
+        }
+    }
+
+    /// The client receives a reply that is not lost.
+    @Proof(uses = {Synchrony.class, TakePart.class})
+    record AnswerArrives(At<Client> client, Packets<MessageReply> replies) implements Settles {
+        @Override
+        public boolean from() {
+            return client.id().equals(theClient()) && isAnswered(replies);
+        }
+
+        @Override
+        public boolean to() {
+            return hasAnswer(client);
+        }
+
+        @Helpful
+        boolean helps(Packet<MessageReply> it) {
+            return isAnswer(it) && !isLost(it);
+        }
+    }
+
+    /// A client that keeps sending a request to every live replica gets a reply to it, or to a later
+    /// one, unless the slot numbers run out. No view is assumed to be stable, and any packet may be
+    /// lost before synchrony begins. This is a theorem of the variant `unsaturated`, so it covers
+    /// the sample only until a time, a timeout, a view number or the number of pending requests
+    /// saturates at `maxIntegerVal`.
     @Proof(
-            uses = {LateViewIsStable.class, NoReplicaIsStuck.class, ReplyArrives.class},
-            set = {"scheduler=free", "fair=true"})
+            uses = {LiveQuorum.class, ReplyIsSent.class, AnswerArrives.class},
+            set = {"scheduler=free", "fair=true"},
+            witness =
+                    LivenessTerms.TIMELY_VIEW
+                            + " catchesUp=true catchesUpQuietly=true catchUpPause=12 maxLogBytes=99"
+                            + " maxQueueBytes=99")
     record ClientIsAnswered(
             At<Client> client,
             Hosts<Replica> replicas,

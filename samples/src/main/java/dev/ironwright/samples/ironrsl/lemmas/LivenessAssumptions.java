@@ -5,6 +5,7 @@ import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isLiveIndex;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.leads;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.max;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.quorumIsLive;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.seqno;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.someHasLeft;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.theClient;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.view;
@@ -37,9 +38,9 @@ import java.util.stream.IntStream;
 interface LivenessAssumptions {
 
     @Assumed(
-            "A majority is live. Only its steps and the client's are fair, and of the packets"
-                    + " between replicas only its heartbeats, its state transfers and those of the"
-                    + " view.")
+            "A majority is live, and the client repeats its request. Only their steps are fair, and"
+                    + " of the packets between replicas only the majority's heartbeats, its state"
+                    + " transfers and those of the view.")
     record LiveQuorum(Bounds bounds) implements FairOnly {
         @Override
         public boolean holds() {
@@ -59,7 +60,9 @@ interface LivenessAssumptions {
         public boolean delivers(Packet<?> packet) {
             boolean isFromLive = isLive(packet.source());
             return switch (packet.message()) {
-                case MessageRequest _, MessageReply _ -> true;
+                case MessageRequest it ->
+                        packet.source().equals(theClient()) && it.seqno() == seqno();
+                case MessageReply _ -> true;
                 case Message1a it -> isFromLive && isDelivered(it.bal());
                 case Message1b it -> isFromLive && isDelivered(it.bal());
                 case Message2a it -> isFromLive && isDelivered(it.bal());
@@ -120,25 +123,6 @@ interface LivenessAssumptions {
         @Override
         public boolean holds() {
             return bounds.parameters().maxQueueBytes() == 0;
-        }
-    }
-
-    @Assumed("The view is valid, and is not the last one.")
-    record ViewsRemain(Bounds bounds) implements EventuallyAlways {
-        @Override
-        public boolean holds() {
-            return new Ballot(1, 0).isAtMost(view())
-                    && view().seqno() < max(bounds)
-                    && !bounds.isLastExploredView(view());
-        }
-    }
-
-    @Assumed("The search limits let the view timeouts of live replicas expire.")
-    record ViewsTimeOut(Bounds bounds) implements EventuallyAlways {
-        @Override
-        public boolean holds() {
-            return IntStream.range(0, bounds.replicas())
-                    .allMatch(i -> !isLiveIndex(i) || bounds.timeouts().contains(i));
         }
     }
 }

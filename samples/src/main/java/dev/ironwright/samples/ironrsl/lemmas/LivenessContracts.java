@@ -2,7 +2,10 @@ package dev.ironwright.samples.ironrsl.lemmas;
 
 import static dev.ironwright.samples.ironrsl.lemmas.TableTerms.hasValidTable;
 
-import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.Contract;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Proof;
+import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.samples.ironrsl.Acceptor;
 import dev.ironwright.samples.ironrsl.Application;
 import dev.ironwright.samples.ironrsl.Election;
@@ -190,7 +193,7 @@ interface LivenessContracts {
         }
     }
 
-    /// Bounding a list of requests keeps at least one.
+    /// Bounding a list of requests keeps it empty, or keeps at least one.
     @Proof
     record BoundKeepsARequest(Parameters parameters, List<Request> requests) implements Contract {
         @Override
@@ -200,7 +203,18 @@ interface LivenessContracts {
 
         @Override
         public boolean holds() {
-            return requests.isEmpty() || !parameters.boundRequestSequence(requests).isEmpty();
+            return requests.isEmpty() == parameters.boundRequestSequence(requests).isEmpty();
+        }
+    }
+
+    /// Dropping the executed requests of an empty list leaves it empty.
+    @Proof
+    record EmptyListStaysEmpty(List<Request> requests, Map<HostId, Long> executedSeqnos)
+            implements Contract {
+        @Override
+        public boolean holds() {
+            return !requests.isEmpty()
+                    || Election.withoutExecuted(requests, executedSeqnos).isEmpty();
         }
     }
 

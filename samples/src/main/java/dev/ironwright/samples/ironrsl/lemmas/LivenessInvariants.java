@@ -1,12 +1,32 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
-import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.*;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.goes;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isInPhase2;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.leads;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.logStart;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.nextSlot;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.proposer;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.someHasLeft;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.view;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.viewOf;
 
-import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Hosts;
+import dev.ironwright.protocols.In;
+import dev.ironwright.protocols.Invariant;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Packets;
+import dev.ironwright.protocols.Proof;
+import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.Proposer.Phase;
 import dev.ironwright.samples.ironrsl.Replica;
-import dev.ironwright.samples.ironrsl.RslMessage.*;
+import dev.ironwright.samples.ironrsl.RslMessage.AppStateSupply;
+import dev.ironwright.samples.ironrsl.RslMessage.Message1a;
+import dev.ironwright.samples.ironrsl.RslMessage.Message1b;
+import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
+import dev.ironwright.samples.ironrsl.RslMessage.Message2b;
+import dev.ironwright.samples.ironrsl.RslMessage.StartingPhase2;
 
 /// The invariants of the liveness proof about views and phase 1. They need no assumption.
 @ProofOnly
@@ -169,6 +189,19 @@ interface LivenessInvariants {
                                     goes(it, leader, other)
                                             && it.message().bal().equals(view())
                                             && it.message().opn() == opn);
+        }
+    }
+
+    /// Neither the log nor the next slot falls behind the first slot.
+    @Proof(uses = StartEndsPhase1.class)
+    record FirstSlotIsLeast(At<Replica> leader, Packet<StartingPhase2> start) implements Invariant {
+        @Override
+        public boolean holds() {
+            long first = start.message().logTruncationPoint();
+            return !start.source().equals(leader.id())
+                    || !start.message().bal().equals(view())
+                    || !isInPhase2(leader)
+                    || first <= logStart(leader) && first <= nextSlot(leader);
         }
     }
 }

@@ -15,7 +15,6 @@ import dev.ironwright.samples.ironrsl.Proposer;
 import dev.ironwright.samples.ironrsl.Proposer.Phase;
 import dev.ironwright.samples.ironrsl.Replica;
 import dev.ironwright.samples.ironrsl.Request;
-import dev.ironwright.samples.ironrsl.RslMessage.Heartbeat;
 import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
 import dev.ironwright.samples.ironrsl.RslMessage.Message2b;
 import dev.ironwright.samples.ironrsl.RslMessage.MessageReply;
@@ -37,11 +36,8 @@ interface LivenessTerms {
     /// Bounds for witnesses that reach the view, and stay in it.
     String STABLE_VIEW = LIVE_QUORUM + " viewChanges=1";
 
-    /// Bounds for witnesses that leave the view.
-    String REPLACED_VIEW = LIVE_QUORUM + " viewChanges=2 slots=0";
-
     /// Bounds for witnesses whose timers do not saturate.
-    String TIMELY_VIEW = STABLE_VIEW + " maxIntegerVal=30";
+    String TIMELY_VIEW = STABLE_VIEW + " maxIntegerVal=30 idleHeartbeats=true";
 
     @Opaque(arbitrary = true)
     static Ballot view() {
@@ -183,8 +179,31 @@ interface LivenessTerms {
         return requests.stream().anyMatch(it -> isWanted(it));
     }
 
+    /// Some request of any client has been pending since an earlier epoch.
     static boolean isOverdue(At<Replica> replica) {
-        return hasWanted(election(replica).requestsReceivedPrevEpochs());
+        return !election(replica).requestsReceivedPrevEpochs().isEmpty();
+    }
+
+    static boolean hasPendingRequest(At<Replica> replica) {
+        return isOverdue(replica) || !election(replica).requestsReceivedThisEpoch().isEmpty();
+    }
+
+    /// A promise that the leader holds has a vote for the slot.
+    static boolean isReported(At<Replica> leader, long opn) {
+        return proposer(leader).received1bPackets().values().stream()
+                .anyMatch(it -> it.votes().containsKey(opn));
+    }
+
+    /// The leader has proposed a batch of its own for an earlier slot, instead of a reported one.
+    static boolean hasNewBatchBefore(At<Replica> leader, long opn, Packets<Message2a> proposals) {
+        return proposals
+                .messages()
+                .anyMatch(it ->
+                        it.bal().equals(view()) && it.opn() < opn && !isReported(leader, it.opn()));
+    }
+
+    static boolean hasExecutedNewBatch(At<Replica> leader, Packets<Message2a> proposals) {
+        return isInPhase2(leader) && hasNewBatchBefore(leader, executed(leader), proposals);
     }
 
     static boolean isProposed(Packets<Message2a> proposals) {
@@ -203,34 +222,5 @@ interface LivenessTerms {
 
     static boolean hasAnswer(At<Client> client) {
         return client.state().answered().stream().anyMatch(it -> it >= seqno());
-    }
-
-    static boolean knowsSuspicion(At<Replica> replica, At<Replica> suspector) {
-        return knowsSuspicion(replica, suspector, view());
-    }
-
-    static boolean knowsSuspicion(At<Replica> replica, At<Replica> suspector, Ballot view) {
-        return view.isBefore(viewOf(replica))
-                || viewOf(replica).equals(view)
-                        && election(replica)
-                                .currentViewSuspectors()
-                                .contains(suspector.id().index());
-    }
-
-    static boolean mayTimeOut(At<Replica> replica) {
-        return view().isAtMost(viewOf(replica))
-                && (!replica.state().isBehindTheLog()
-                        || !replica.state().election().currentViewSuspectors().isEmpty());
-    }
-
-    static boolean isSuspicion(Packet<Heartbeat> it, At<Replica> source, At<Replica> destination) {
-        return isSuspicion(it, source, destination, view());
-    }
-
-    static boolean isSuspicion(
-            Packet<Heartbeat> it, At<Replica> source, At<Replica> destination, Ballot view) {
-        var bal = it.message().bal();
-        return goes(it, source, destination)
-                && (view.isBefore(bal) || bal.equals(view) && it.message().suspicious());
     }
 }

@@ -1,54 +1,47 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
-import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.*;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.executed;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.hasAnswer;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isLive;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isProposed;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isReplied;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isRequestTo;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isUsable;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.leads;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.nextSlot;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.theClient;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.view;
 
-import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.In;
+import dev.ironwright.protocols.LeadsTo;
+import dev.ironwright.protocols.Packets;
+import dev.ironwright.protocols.Proof;
+import dev.ironwright.protocols.ProofOnly;
+import dev.ironwright.protocols.Settles;
 import dev.ironwright.samples.ironrsl.Client;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.Replica;
-import dev.ironwright.samples.ironrsl.RslMessage.*;
+import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
+import dev.ironwright.samples.ironrsl.RslMessage.MessageReply;
+import dev.ironwright.samples.ironrsl.RslMessage.MessageRequest;
 import dev.ironwright.samples.ironrsl.lemmas.IronRslLemmas.ProposedSlotPrecedesNextSlot;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessAssumptions.StableView;
-import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.ByteLimitKeepsAPrefix;
-import dev.ironwright.samples.ironrsl.lemmas.LivenessInvariants.ProposerFollowsView;
-import dev.ironwright.samples.ironrsl.lemmas.Phase1Progress.*;
+import dev.ironwright.samples.ironrsl.lemmas.Phase1Progress.LeaderStarts;
 import dev.ironwright.samples.ironrsl.lemmas.Phase2Progress.ReplicasKeepUp;
 import dev.ironwright.samples.ironrsl.lemmas.ProgressInvariants.ExecutedProposalIsReplied;
 import dev.ironwright.samples.ironrsl.lemmas.ProgressInvariants.LogsAreBounded;
-import dev.ironwright.samples.ironrsl.lemmas.ReplicaContracts.BatchKeepsItsRequests;
-import dev.ironwright.samples.ironrsl.lemmas.RequestProgress.*;
-import dev.ironwright.samples.ironrsl.lemmas.ViewProgress.*;
+import dev.ironwright.samples.ironrsl.lemmas.RequestProgress.QueueEmpties;
+import dev.ironwright.samples.ironrsl.lemmas.RequestProgress.ReplyArrives;
+import dev.ironwright.samples.ironrsl.lemmas.RequestProgress.RequestIsAccepted;
 
-import java.util.stream.IntStream;
-
-/// The liveness theorems of IronRSL, for any view, live quorum, client and sequence number.
+/// The liveness theorem of a stable view, for any view, live quorum, client and sequence number.
+/// Unlike [LateViewProgress.ClientIsAnswered], it needs no time limits and allows saturation.
 @ProofOnly
 interface LivenessTheorems {
-    String FREE = "scheduler=free";
-    String FAIR = "fair=true";
-
-    /// The leader of a stable view finishes phase 1.
-    @Proof(
-            uses = {LeaderStarts.class, LeaderStaysInPhase2.class},
-            set = {FREE, FAIR},
-            witness = STABLE_VIEW)
-    record Phase1Ends(At<Replica> leader) implements LeadsTo {
-        @Override
-        public boolean from() {
-            return leads(leader);
-        }
-
-        @Override
-        public boolean to() {
-            return isInPhase2(leader);
-        }
-    }
 
     /// Every live replica executes a slot that the stable view proposes for, or installs a later state.
-    @Proof(
-            uses = {StableView.class, ReplicasKeepUp.class, ProposedSlotPrecedesNextSlot.class},
-            set = {FREE, FAIR},
-            witness = STABLE_VIEW)
+    @Proof(uses = {StableView.class, ReplicasKeepUp.class, ProposedSlotPrecedesNextSlot.class})
     record ProposalIsExecuted(
             At<Replica> replica, @In("positions") long opn, Packets<Message2a> proposals)
             implements LeadsTo {
@@ -66,7 +59,7 @@ interface LivenessTheorems {
         }
     }
 
-    /// A lemma: a proposed request gets a reply.
+    /// A proposed request gets a reply.
     @Proof(
             uses = {
                 StableView.class,
@@ -98,8 +91,8 @@ interface LivenessTheorems {
                 ReplyArrives.class,
                 LogsAreBounded.class
             },
-            set = {FREE, FAIR},
-            witness = STABLE_VIEW)
+            set = {"scheduler=free", "fair=true"},
+            witness = LivenessTerms.STABLE_VIEW)
     record ClientGetsReply(
             At<Client> client, At<Replica> leader, Packets<MessageRequest> requests, Bounds bounds)
             implements LeadsTo {
@@ -113,111 +106,6 @@ interface LivenessTheorems {
         @Override
         public boolean to() {
             return hasAnswer(client) || !isUsable(nextSlot(leader), bounds);
-        }
-    }
-
-    /// No request is overtaken: it is answered if one slot remains for it and for each request before it, after
-    /// the slots of earlier views.
-    @Proof(
-            uses = {
-                ProposalIsReplied.class,
-                ReplyArrives.class,
-                QueueEmpties.class,
-                LogsAreBounded.class,
-                ProposerFollowsView.class
-            },
-            contracts = {BatchKeepsItsRequests.class, ByteLimitKeepsAPrefix.class},
-            set = {FREE, FAIR},
-            witness = STABLE_VIEW)
-    record QueuedRequestIsAnswered(
-            At<Client> client, At<Replica> leader, Packets<Message2a> proposals, Bounds bounds)
-            implements LeadsTo {
-        @Override
-        public boolean from() {
-            var queue = proposer(leader).requestQueue();
-            return client.id().equals(theClient())
-                    && (isProposed(proposals)
-                            || leads(leader)
-                                    && isInPhase2(leader)
-                                    && IntStream.range(0, queue.size())
-                                            .anyMatch(i ->
-                                                    isWanted(queue.get(i))
-                                                            && isUsable(
-                                                                    nextSlot(leader) + i, bounds)
-                                                            && proposer(leader)
-                                                                    .received1bPackets()
-                                                                    .values()
-                                                                    .stream()
-                                                                    .allMatch(promise ->
-                                                                            promise
-                                                                                    .votes()
-                                                                                    .keySet()
-                                                                                    .stream()
-                                                                                    .allMatch(opn ->
-                                                                                            isUsable(
-                                                                                                    opn
-                                                                                                            + 1
-                                                                                                            + i,
-                                                                                                    bounds)))));
-        }
-
-        @Override
-        public boolean to() {
-            return hasAnswer(client) || hasLeft(leader);
-        }
-    }
-
-    /// Every live replica leaves a view that the live quorum suspects.
-    @Proof(
-            uses = {SuspicionIsSent.class, ViewIsLeft.class},
-            set = {FREE, FAIR},
-            witness = REPLACED_VIEW)
-    record SuspectedViewIsReplaced(At<Replica> replica, Hosts<Replica> replicas)
-            implements LeadsTo {
-        @Override
-        public boolean from() {
-            return isLive(replica)
-                    && replicas.stream().allMatch(it -> !isLive(it) || knowsSuspicion(it, it));
-        }
-
-        @Override
-        public boolean to() {
-            return hasLeft(replica);
-        }
-    }
-
-    /// If the live replicas have reached a view and are sent a request, the client gets a reply or they all
-    /// leave the view. Its leader may have crashed.
-    @Proof(
-            uses = {AllSuspect.class, SuspectedViewIsReplaced.class, ReplyArrives.class},
-            set = {FREE, FAIR},
-            witness = REPLACED_VIEW)
-    record SilentViewIsReplaced(
-            At<Client> client,
-            At<Replica> replica,
-            Hosts<Replica> replicas,
-            Packets<MessageRequest> requests,
-            Bounds bounds)
-            implements LeadsTo {
-        @Override
-        public boolean from() {
-            return client.id().equals(theClient())
-                    && isLive(replica)
-                    && replicas.stream()
-                            .allMatch(other ->
-                                    !isLive(other)
-                                            || view().isAtMost(viewOf(other))
-                                                    && requests.stream()
-                                                            .anyMatch(it ->
-                                                                    isRequestTo(
-                                                                            it,
-                                                                            other.id(),
-                                                                            bounds)));
-        }
-
-        @Override
-        public boolean to() {
-            return hasAnswer(client) || hasLeft(replica);
         }
     }
 }

@@ -2,19 +2,22 @@ package dev.ironwright.samples.ironrsl.lemmas;
 
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.election;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.executed;
-import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.hasWanted;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.hasPendingRequest;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isAnswer;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isLive;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isOverdue;
-import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isReplied;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isRequestTo;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isSentTo;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.logStart;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.max;
+import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.isLost;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.now;
+import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.synchronyStart;
 
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Clock;
-import dev.ironwright.protocols.Contract;
 import dev.ironwright.protocols.Environment;
+import dev.ironwright.protocols.EventuallyAlways;
 import dev.ironwright.protocols.Helpful;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Packets;
@@ -24,73 +27,71 @@ import dev.ironwright.protocols.Rank;
 import dev.ironwright.protocols.Recurs;
 import dev.ironwright.protocols.Settles;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
-import dev.ironwright.samples.ironrsl.Parameters;
 import dev.ironwright.samples.ironrsl.Replica;
-import dev.ironwright.samples.ironrsl.Request;
 import dev.ironwright.samples.ironrsl.RslMessage.MessageReply;
 import dev.ironwright.samples.ironrsl.RslMessage.MessageRequest;
 import dev.ironwright.samples.ironrsl.SchedulerActions.CheckForViewTimeout;
-import dev.ironwright.samples.ironrsl.lemmas.LivenessAssumptions.NoQueueLimit;
+import dev.ironwright.samples.ironrsl.lemmas.HeartbeatDeadlines.RegularHeartbeats;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessAssumptions.TakePart;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.BoundKeepsARequest;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.CachedReplyIsRecent;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.EmptyQueueHasRoom;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.NewestReplyIsTheClients;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.RetryIsAnswered;
 import dev.ironwright.samples.ironrsl.lemmas.ProgressInvariants.CacheIsValid;
 import dev.ironwright.samples.ironrsl.lemmas.ProgressInvariants.ExecutionIsBounded;
+import dev.ironwright.samples.ironrsl.lemmas.ProgressInvariants.LogsAreBounded;
 import dev.ironwright.samples.ironrsl.lemmas.ProgressInvariants.TablesAreValid;
 import dev.ironwright.samples.ironrsl.lemmas.ReplicaContracts.CachedReplyIsTheClients;
 import dev.ironwright.samples.ironrsl.lemmas.ReplicaContracts.RequestKeepsItsParts;
 import dev.ironwright.samples.ironrsl.lemmas.TimingTerms.Synchrony;
-import dev.ironwright.samples.ironrsl.lemmas.ViewDeadlines.RegularHeartbeats;
-
-import java.util.List;
 
 /// The liveness lemmas that make a request overdue at a live replica, which stops the resets of its
 /// view timer. They need the variant `unsaturated`.
 @ProofOnly
 interface OverdueProgress {
 
-    /// Without saturation, no pending request is dropped.
-    @Proof
-    record BoundKeepsAll(Parameters parameters, List<Request> requests) implements Contract {
-        @Override
-        public boolean requires() {
-            long max = parameters.maxIntegerVal();
-            return requests.size() <= max || parameters.boundedSum(max, 1) > max;
-        }
+    /// A reply that is not lost is on its way to the client.
+    static boolean isAnswered(Packets<MessageReply> replies) {
+        return replies.stream().anyMatch(it -> isAnswer(it) && !isLost(it));
+    }
 
+    /// Returns false for a replica that catches up quietly, and knows of no suspicion.
+    static boolean mayTimeOut(At<Replica> replica, Bounds bounds) {
+        return !(bounds.parameters().catchesUp() && bounds.parameters().catchesUpQuietly())
+                || !replica.state().isBehindTheLog()
+                || !election(replica).currentViewSuspectors().isEmpty();
+    }
+
+    /// Every clock passes the start of synchrony.
+    @Proof(uses = Synchrony.class)
+    @Helpful(Clock.class)
+    record SynchronyBegins(At<Replica> host, Environment time) implements EventuallyAlways {
         @Override
         public boolean holds() {
-            return parameters.boundRequestSequence(requests).containsAll(requests);
+            return now(host, time) >= synchronyStart();
+        }
+
+        @Rank
+        long ticksLeft() {
+            return Math.max(0, synchronyStart() - now(host, time));
         }
     }
 
-    /// Matching requests have the same client and number.
-    @Proof
-    record MatchHasSameParts(Request one, Request other) implements Contract {
-        @Override
-        public boolean holds() {
-            return !one.matches(other)
-                    || one.client().equals(other.client()) && one.seqno() == other.seqno();
-        }
-    }
-
-    /// A replica keeps the request pending, once it has stopped executing.
+    /// Once a replica has stopped executing, it answers the repeated request from its cache, or
+    /// keeps some request pending. With a full queue, that may be another one.
     @Proof(
             uses = {
                 Synchrony.class,
                 TakePart.class,
-                RegularHeartbeats.class,
-                NoQueueLimit.class,
                 ExecutionIsBounded.class,
                 TablesAreValid.class,
-                CacheIsValid.class
+                CacheIsValid.class,
+                SynchronyBegins.class
             },
             contracts = {
                 RequestKeepsItsParts.class,
-                MatchHasSameParts.class,
-                BoundKeepsAll.class,
+                BoundKeepsARequest.class,
                 EmptyQueueHasRoom.class,
                 NewestReplyIsTheClients.class,
                 CachedReplyIsTheClients.class,
@@ -110,9 +111,7 @@ interface OverdueProgress {
 
         @Override
         public boolean to() {
-            return isReplied(replies)
-                    || isOverdue(other)
-                    || hasWanted(election(other).requestsReceivedThisEpoch());
+            return isAnswered(replies) || hasPendingRequest(other);
         }
 
         @Helpful
@@ -129,7 +128,7 @@ interface OverdueProgress {
     /// Its timer expires, unless a view change makes the request overdue.
     @Proof(
             uses = {Synchrony.class, RequestIsNoted.class},
-            contracts = BoundKeepsAll.class)
+            contracts = BoundKeepsARequest.class)
     @Helpful(Clock.class)
     record FirstEpochEnds(
             At<Replica> other,
@@ -142,7 +141,7 @@ interface OverdueProgress {
         public boolean holds() {
             return !isLive(other)
                     || !isSentTo(other, requests, bounds)
-                    || isReplied(replies)
+                    || isAnswered(replies)
                     || isOverdue(other)
                     || now(other, time) >= election(other).epochEndTime();
         }
@@ -161,9 +160,10 @@ interface OverdueProgress {
                 RegularHeartbeats.class,
                 ExecutionIsBounded.class,
                 RequestIsNoted.class,
-                FirstEpochEnds.class
+                FirstEpochEnds.class,
+                LogsAreBounded.class
             },
-            contracts = BoundKeepsAll.class)
+            contracts = BoundKeepsARequest.class)
     @Helpful(CheckForViewTimeout.class)
     record RequestBecomesOverdue(
             At<Replica> other,
@@ -173,17 +173,22 @@ interface OverdueProgress {
             implements Settles {
         @Override
         public boolean from() {
-            return isLive(other) && isSentTo(other, requests, bounds);
+            return isLive(other) && isSentTo(other, requests, bounds) && mayTimeOut(other, bounds);
         }
 
         @Override
         public boolean to() {
-            return isReplied(replies) || isOverdue(other);
+            return isAnswered(replies) || isOverdue(other);
         }
 
         @Rank
         long executionsLeft() {
             return max(bounds) - executed(other);
+        }
+
+        @Rank
+        long truncationsLeft() {
+            return max(bounds) - logStart(other);
         }
     }
 }

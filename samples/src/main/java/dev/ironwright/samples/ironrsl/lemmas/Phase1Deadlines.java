@@ -21,7 +21,6 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.Proof;
 import dev.ironwright.protocols.ProofOnly;
-import dev.ironwright.protocols.Timed;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.Replica;
 import dev.ironwright.samples.ironrsl.RslMessage.Message1a;
@@ -193,25 +192,6 @@ interface Phase1Deadlines {
         @Override
         public long due() {
             return timerStart(leader) + 2L * maxDelay() + 2L * maxPeriod();
-        }
-    }
-
-    /// Unless some replica leaves the view, a view timer that its live leader has started, and
-    /// that is longer than two periods and two delays, does not expire in phase 1.
-    @Proof(
-            uses = {Synchrony.class, Phase1EndsInTime.class},
-            witness = LivenessTerms.TIMELY_VIEW)
-    record LongTimerOutlastsPhase1(
-            At<Replica> leader, Hosts<Replica> replicas, Environment time, Bounds bounds)
-            implements Timed {
-        @Override
-        public boolean holds() {
-            var election = leader.state().election();
-            boolean isStarted = election.epochEndTime() >= election.epochLength();
-            boolean isLong = election.epochLength() > 2L * maxDelay() + 2L * maxPeriod();
-            return !(isInOffice(leader, replicas, bounds) && isStarted && isLong)
-                    || isInPhase2(leader)
-                    || time.clock(leader.id()).tick() < election.epochEndTime();
         }
     }
 }

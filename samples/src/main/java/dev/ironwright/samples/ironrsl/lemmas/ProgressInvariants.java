@@ -1,20 +1,68 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
-import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.*;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.executed;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.hasNewBatchBefore;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.hasPendingRequest;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.hasStarted;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.hasWanted;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isInPhase2;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isLive;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isProposed;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isReplied;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isReported;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.logStart;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.max;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.nextSlot;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.proposer;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.quorumIsLive;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.seqno;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.someHasLeft;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.theClient;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.view;
 
-import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Hosts;
+import dev.ironwright.protocols.In;
+import dev.ironwright.protocols.Invariant;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Packets;
+import dev.ironwright.protocols.Proof;
+import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.samples.ironrsl.ExecutionInvariants.DecidedOperationWasChosen;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
-import dev.ironwright.samples.ironrsl.LogInvariants.*;
+import dev.ironwright.samples.ironrsl.LogInvariants.HeartbeatMessagesReflectOpsComplete;
+import dev.ironwright.samples.ironrsl.LogInvariants.LastCheckpointedOperationReflectsOpsComplete;
 import dev.ironwright.samples.ironrsl.Proposer.Phase;
 import dev.ironwright.samples.ironrsl.Replica;
-import dev.ironwright.samples.ironrsl.RslMessage.*;
+import dev.ironwright.samples.ironrsl.RslMessage.AppStateSupply;
+import dev.ironwright.samples.ironrsl.RslMessage.Heartbeat;
+import dev.ironwright.samples.ironrsl.RslMessage.Message1b;
+import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
+import dev.ironwright.samples.ironrsl.RslMessage.Message2b;
+import dev.ironwright.samples.ironrsl.RslMessage.MessageReply;
+import dev.ironwright.samples.ironrsl.RslMessage.StartingPhase2;
 import dev.ironwright.samples.ironrsl.SendingInvariants.ReplicaConstantsAllConsistent;
-import dev.ironwright.samples.ironrsl.VoteInvariants.*;
+import dev.ironwright.samples.ironrsl.VoteInvariants.Message2bHasCorresponding2aMessage;
+import dev.ironwright.samples.ironrsl.VoteInvariants.Messages2aFromSameBallotAndOperationMatch;
 import dev.ironwright.samples.ironrsl.lemmas.IronRslLemmas.LaterProposalsMatchChosen;
-import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.*;
+import dev.ironwright.samples.ironrsl.lemmas.IronRslLemmas.NothingChosenIfNo1bVote;
+import dev.ironwright.samples.ironrsl.lemmas.IronRslLemmas.ProposedSlotPrecedesNextSlot;
+import dev.ironwright.samples.ironrsl.lemmas.IronRslLemmas.ProposerOwnsItsBallot;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.BatchIsAnswered;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.BatchKeepsTableValid;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.BoundKeepsARequest;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.ByteLimitKeepsAPrefix;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.CheckpointIsNthHighest;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.EmptyListStaysEmpty;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.PruningAddsNoSeqno;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.TableStartsValid;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessInvariants.BallotsAreWithinView;
-import dev.ironwright.samples.ironrsl.lemmas.ReplicaContracts.*;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessInvariants.Phase2HasQuorum;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessInvariants.PromisesAreUsable;
+import dev.ironwright.samples.ironrsl.lemmas.ReplicaContracts.BatchKeepsItsRequests;
+import dev.ironwright.samples.ironrsl.lemmas.ReplicaContracts.CacheGainsOnlyNewReplies;
+import dev.ironwright.samples.ironrsl.lemmas.ReplicaContracts.CacheStartsEmpty;
+import dev.ironwright.samples.ironrsl.lemmas.ReplicaContracts.RequestKeepsItsParts;
 
 /// The invariants of the liveness proof about logs and requests. They need no assumption.
 @ProofOnly
@@ -254,6 +302,93 @@ interface ProgressInvariants {
                     || executed(replica) <= opn
                     || !hasWanted(it.val().requests())
                     || isReplied(replies);
+        }
+    }
+
+    /// An active leader with a pending request has a queue, until it proposes a batch of its own.
+    @Proof(
+            contracts = {
+                PruningAddsNoSeqno.class,
+                BoundKeepsARequest.class,
+                EmptyListStaysEmpty.class
+            })
+    record PendingRequestIsKept(At<Replica> leader, Packets<Message2a> proposals)
+            implements Invariant {
+        @Override
+        public boolean holds() {
+            var self = proposer(leader);
+            boolean hasNoted =
+                    self.highestSeqnoRequestedByClientThisView().keySet().stream()
+                            .anyMatch(_ -> true);
+            return !(hasPendingRequest(leader) || hasNoted)
+                    || !hasStarted(leader)
+                    || self.currentState() == Phase.NOT_LEADER
+                    || !self.requestQueue().isEmpty()
+                    || isInPhase2(leader) && hasNewBatchBefore(leader, nextSlot(leader), proposals);
+        }
+    }
+
+    /// A quorum has voted for each slot that has been executed.
+    @Proof(uses = DecidedOperationWasChosen.class)
+    record ExecutedSlotHasQuorum(
+            @In("positions") long opn,
+            Hosts<Replica> replicas,
+            Packets<AppStateSupply> supplies,
+            Packets<Message2b> votes,
+            Bounds bounds)
+            implements Invariant {
+        @Override
+        public boolean holds() {
+            return replicas.stream().allMatch(it -> executed(it) <= opn)
+                            && supplies.messages().allMatch(it -> it.opn() <= opn)
+                    || votes.messages()
+                            .anyMatch(it ->
+                                    it.opn() == opn && IronRslLemmas.isChosen(it, votes, bounds));
+        }
+    }
+
+    /// A leader learns from its promises whether an earlier ballot has chosen its next slot.
+    @Proof(
+            followsFrom = {
+                NothingChosenIfNo1bVote.class,
+                PromisesAreUsable.class,
+                Phase2HasQuorum.class,
+                ProposedSlotPrecedesNextSlot.class,
+                Message2bHasCorresponding2aMessage.class
+            })
+    record ChosenSlotIsReported(
+            At<Replica> leader, Packet<Message2b> vote, Packets<Message2b> votes, Bounds bounds)
+            implements Invariant {
+        @Override
+        public boolean holds() {
+            var it = vote.message();
+            return !isInPhase2(leader)
+                    || !it.bal().isBefore(view())
+                    || it.opn() != nextSlot(leader)
+                    || isReported(leader, nextSlot(leader))
+                    || !IronRslLemmas.isChosen(it, votes, bounds);
+        }
+    }
+
+    /// So the leader of the latest view proposes its own batch only for a slot that it has yet to
+    /// execute.
+    @Proof(
+            followsFrom = {
+                ExecutedSlotHasQuorum.class,
+                ChosenSlotIsReported.class,
+                LogsAreBounded.class,
+                BallotsAreWithinView.class,
+                ProposerOwnsItsBallot.class,
+                ProposedSlotPrecedesNextSlot.class,
+                Message2bHasCorresponding2aMessage.class
+            })
+    record NewBatchIsNotExecuted(At<Replica> leader, Hosts<Replica> replicas) implements Invariant {
+        @Override
+        public boolean holds() {
+            return someHasLeft(replicas)
+                    || !isInPhase2(leader)
+                    || isReported(leader, nextSlot(leader))
+                    || executed(leader) <= nextSlot(leader);
         }
     }
 }

@@ -20,24 +20,24 @@ import dev.ironwright.samples.ironrsl.Replica;
 import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
 import dev.ironwright.samples.ironrsl.RslMessage.StartingPhase2;
 import dev.ironwright.samples.ironrsl.SchedulerActions.MaybeNominateValueAndSend2a;
+import dev.ironwright.samples.ironrsl.lemmas.HeartbeatDeadlines.TimersAreNear;
 import dev.ironwright.samples.ironrsl.lemmas.IronRslLemmas.ProposedSlotPrecedesNextSlot;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessAssumptions.TakePart;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.EmptyListStaysEmpty;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.EmptyLogHasRoom;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessInvariants.Phase2HasQuorum;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessInvariants.PromisesAreUsable;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessInvariants.ProposerFollowsView;
 import dev.ironwright.samples.ironrsl.lemmas.Phase1Deadlines.Phase1EndsInTime;
-import dev.ironwright.samples.ironrsl.lemmas.Phase2Deadlines.PendingRequestIsKept;
-import dev.ironwright.samples.ironrsl.lemmas.Phase2Deadlines.UnlimitedLogHasRoom;
-import dev.ironwright.samples.ironrsl.lemmas.ReplicaContracts.ExecutionAddsNoRequest;
+import dev.ironwright.samples.ironrsl.lemmas.ProgressInvariants.PendingRequestIsKept;
+import dev.ironwright.samples.ironrsl.lemmas.ProgressInvariants.TruncatedVotesAreGone;
 import dev.ironwright.samples.ironrsl.lemmas.SlotDeadlines.ReachesInTime;
 import dev.ironwright.samples.ironrsl.lemmas.SlotTerms.CloseClocks;
-import dev.ironwright.samples.ironrsl.lemmas.SlotTerms.NoLogLimit;
 import dev.ironwright.samples.ironrsl.lemmas.SlotTerms.SlotStep;
 import dev.ironwright.samples.ironrsl.lemmas.SlotTerms.SlotTimes;
 import dev.ironwright.samples.ironrsl.lemmas.SlotTerms.SpanIsNotNegative;
 import dev.ironwright.samples.ironrsl.lemmas.TimingTerms.Synchrony;
 import dev.ironwright.samples.ironrsl.lemmas.TruncationDeadlines.LogEmptiesInTime;
-import dev.ironwright.samples.ironrsl.lemmas.ViewDeadlines.TimersAreNear;
 
 /// The time bound within which the leader proposes for a slot.
 @ProofOnly
@@ -51,19 +51,15 @@ interface ProposalDeadlines {
                 ProposerFollowsView.class,
                 Phase1EndsInTime.class,
                 CloseClocks.class,
-                NoLogLimit.class,
                 PromisesAreUsable.class,
                 Phase2HasQuorum.class,
                 ProposedSlotPrecedesNextSlot.class,
                 PendingRequestIsKept.class,
                 ReachesInTime.class,
-                LogEmptiesInTime.class
+                LogEmptiesInTime.class,
+                TruncatedVotesAreGone.class
             },
-            contracts = {
-                ExecutionAddsNoRequest.class,
-                SpanIsNotNegative.class,
-                UnlimitedLogHasRoom.class
-            })
+            contracts = {EmptyListStaysEmpty.class, SpanIsNotNegative.class, EmptyLogHasRoom.class})
     @Helpful(MaybeNominateValueAndSend2a.class)
     record BatchTimerStartsInTime(
             At<Replica> leader,
@@ -102,7 +98,7 @@ interface ProposalDeadlines {
                 LogEmptiesInTime.class,
                 BatchTimerStartsInTime.class
             },
-            contracts = {ExecutionAddsNoRequest.class, SpanIsNotNegative.class})
+            contracts = {EmptyListStaysEmpty.class, SpanIsNotNegative.class})
     record BatchTimerIsDue(
             At<Replica> leader,
             @In("positions") long first,
@@ -129,7 +125,6 @@ interface ProposalDeadlines {
                 ProposerFollowsView.class,
                 Phase1EndsInTime.class,
                 CloseClocks.class,
-                NoLogLimit.class,
                 PromisesAreUsable.class,
                 Phase2HasQuorum.class,
                 ProposedSlotPrecedesNextSlot.class,
@@ -137,13 +132,10 @@ interface ProposalDeadlines {
                 ReachesInTime.class,
                 LogEmptiesInTime.class,
                 BatchTimerStartsInTime.class,
-                BatchTimerIsDue.class
+                BatchTimerIsDue.class,
+                TruncatedVotesAreGone.class
             },
-            contracts = {
-                ExecutionAddsNoRequest.class,
-                SpanIsNotNegative.class,
-                UnlimitedLogHasRoom.class
-            })
+            contracts = {EmptyListStaysEmpty.class, SpanIsNotNegative.class, EmptyLogHasRoom.class})
     @Helpful(MaybeNominateValueAndSend2a.class)
     record NominatesInTime(
             At<Replica> leader,

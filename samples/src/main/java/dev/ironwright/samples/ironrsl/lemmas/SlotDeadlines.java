@@ -2,9 +2,9 @@ package dev.ironwright.samples.ironrsl.lemmas;
 
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.executed;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.hasDecided;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.hasExecutedNewBatch;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isLive;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isOverdue;
-import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isReplied;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isUsable;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.now;
 
@@ -20,19 +20,17 @@ import dev.ironwright.protocols.Timed;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.Replica;
 import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
-import dev.ironwright.samples.ironrsl.RslMessage.MessageReply;
 import dev.ironwright.samples.ironrsl.RslMessage.StartingPhase2;
 import dev.ironwright.samples.ironrsl.SchedulerActions.MaybeExecute;
 import dev.ironwright.samples.ironrsl.lemmas.DecisionDeadlines.DecisionIsInTime;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessAssumptions.TakePart;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.EmptyListStaysEmpty;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.SomeCacheIsPossible;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessInvariants.FirstSlotIsLeast;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessInvariants.ProposerFollowsView;
 import dev.ironwright.samples.ironrsl.lemmas.Phase1Deadlines.Phase1EndsInTime;
-import dev.ironwright.samples.ironrsl.lemmas.Phase2Deadlines.FirstSlotIsLeast;
-import dev.ironwright.samples.ironrsl.lemmas.ProgressInvariants.ExecutedProposalIsReplied;
 import dev.ironwright.samples.ironrsl.lemmas.ProgressInvariants.LogsAreBounded;
 import dev.ironwright.samples.ironrsl.lemmas.ProposalDeadlines.ProposalIsInTime;
-import dev.ironwright.samples.ironrsl.lemmas.ReplicaContracts.ExecutionAddsNoRequest;
 import dev.ironwright.samples.ironrsl.lemmas.SlotTerms.CloseClocks;
 import dev.ironwright.samples.ironrsl.lemmas.SlotTerms.SlotStep;
 import dev.ironwright.samples.ironrsl.lemmas.SlotTerms.SlotTimes;
@@ -54,12 +52,14 @@ interface SlotDeadlines {
                 ProposerFollowsView.class,
                 Phase1EndsInTime.class,
                 CloseClocks.class,
-                DecisionIsInTime.class
+                DecisionIsInTime.class,
+                LogsAreBounded.class
             },
             contracts = {
-                ExecutionAddsNoRequest.class,
+                EmptyListStaysEmpty.class,
                 SpanIsNotNegative.class,
-                SomeCacheIsPossible.class
+                SomeCacheIsPossible.class,
+                SpanGrows.class
             })
     @Helpful(MaybeExecute.class)
     record ExecutesInTime(
@@ -93,8 +93,10 @@ interface SlotDeadlines {
                 CloseClocks.class,
                 ProposalIsInTime.class,
                 DecisionIsInTime.class,
-                ExecutesInTime.class
-            })
+                ExecutesInTime.class,
+                LogsAreBounded.class
+            },
+            contracts = {SpanIsNotNegative.class, SpanGrows.class})
     record SlotEndsInTime(
             At<Replica> leader,
             At<Replica> replica,
@@ -151,7 +153,7 @@ interface SlotDeadlines {
                 CatchesUpInTime.class,
                 KeepsUpInTime.class
             },
-            contracts = {ExecutionAddsNoRequest.class, SpanIsNotNegative.class, SpanGrows.class})
+            contracts = {EmptyListStaysEmpty.class, SpanIsNotNegative.class, SpanGrows.class})
     record ReachesInTime(
             At<Replica> leader,
             At<Replica> replica,
@@ -170,15 +172,14 @@ interface SlotDeadlines {
         }
     }
 
-    /// Until an overdue request has a reply, a live leader executes the nth slot of its view within
-    /// 2 periods, 5 delays and n slot times of the start of its view timer. That holds for every n,
-    /// unless some replica leaves the view or the slot numbers run out.
+    /// While a request is overdue, a live leader executes the nth slot of its view within 2 periods,
+    /// 5 delays and n slot times of the start of its view timer. That holds up to its first own
+    /// batch, unless some replica leaves the view or the slot numbers run out.
     @Proof(
             uses = {
                 CloseClocks.class,
                 FirstSlotIsLeast.class,
                 LogsAreBounded.class,
-                ExecutedProposalIsReplied.class,
                 CatchesUpInTime.class,
                 KeepsUpInTime.class
             },
@@ -188,7 +189,6 @@ interface SlotDeadlines {
     record ViewExecutesInTime(
             At<Replica> leader,
             @In("positions") long first,
-            Packets<MessageReply> replies,
             Packets<StartingPhase2> starts,
             Packets<Message2a> proposals,
             Hosts<Replica> replicas,
@@ -199,7 +199,7 @@ interface SlotDeadlines {
         public boolean pending() {
             return hasBegun()
                     && isOverdue(leader)
-                    && !isReplied(replies)
+                    && !hasExecutedNewBatch(leader, proposals)
                     && isUsable(executed(leader), bounds);
         }
 

@@ -1,11 +1,14 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
+import static dev.ironwright.samples.ironrsl.lemmas.HeartbeatDeadlines.heartbeatWait;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.executed;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.goes;
-import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.hasWanted;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.hasNewBatchBefore;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isInPhase2;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isOverdue;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isUsable;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.logStart;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.max;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.nextSlot;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.view;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.isInOffice;
@@ -16,7 +19,6 @@ import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.phase1End;
 import dev.ironwright.protocols.Assumed;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Contract;
-import dev.ironwright.protocols.EventuallyAlways;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.LimitedSkew;
 import dev.ironwright.protocols.Opaque;
@@ -48,14 +50,6 @@ interface SlotTerms {
         @Override
         public boolean holds() {
             return skew() >= 1 && maxPeriod() >= 1 && maxDelay() >= 1;
-        }
-    }
-
-    @Assumed("maxLogBytes is 0.")
-    record NoLogLimit(Bounds bounds) implements EventuallyAlways {
-        @Override
-        public boolean holds() {
-            return bounds.parameters().maxLogBytes() == 0;
         }
     }
 
@@ -95,13 +89,19 @@ interface SlotTerms {
         }
     }
 
+    /// Returns the time to count votes again that this many truncations have evicted.
+    static long evictionTime(long truncations, Bounds bounds) {
+        long retry = bounds.parameters().maxLogBytes() == 0 ? 0 : (long) maxPeriod() + maxDelay();
+        return span(0, truncations, retry);
+    }
+
     /// Returns the time for one slot: a heartbeat, truncation, the batch timer, a proposal, votes,
     /// the decision and the execution. One spare tick makes ReachesInTime inductive.
     static long slotTime(Bounds bounds) {
-        var parameters = bounds.parameters();
         return 2L * maxSkew()
-                + parameters.heartbeatPeriod()
-                + parameters.maxBatchDelay()
+                + heartbeatWait(bounds)
+                + bounds.parameters().maxBatchDelay()
+                + evictionTime(max(bounds), bounds)
                 + 6L * maxPeriod()
                 + 3L * maxDelay()
                 + 1;
@@ -133,18 +133,13 @@ interface SlotTerms {
                     && beganAt(leader(), first(), starts());
         }
 
-        /// The request is overdue, and no earlier slot has it.
+        /// A request is overdue, and the leader has only repeated reported batches before the slot.
         default boolean needs(long opn) {
             return hasBegun()
                     && first() <= opn
                     && isUsable(opn, bounds())
                     && isOverdue(leader())
-                    && proposals()
-                            .messages()
-                            .noneMatch(it ->
-                                    it.bal().equals(view())
-                                            && it.opn() < opn
-                                            && hasWanted(it.val().requests()));
+                    && !hasNewBatchBefore(leader(), opn, proposals());
         }
     }
 
@@ -168,7 +163,7 @@ interface SlotTerms {
         }
 
         default long checkpointTime(long opn) {
-            return slotStart(opn) + maxSkew() + bounds().parameters().heartbeatPeriod();
+            return slotStart(opn) + maxSkew() + heartbeatWait(bounds());
         }
 
         default long truncationTime(long opn) {
@@ -177,6 +172,10 @@ interface SlotTerms {
 
         default long proposalTime(long opn) {
             return truncationTime(opn) + 2L * maxPeriod() + bounds().parameters().maxBatchDelay();
+        }
+
+        default long countingTime(At<Replica> replica, long opn) {
+            return proposalTime(opn) + 2L * maxDelay() + evictionTime(logStart(replica), bounds());
         }
     }
 

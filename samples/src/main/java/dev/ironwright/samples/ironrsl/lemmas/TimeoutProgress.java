@@ -1,14 +1,18 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
+import static dev.ironwright.samples.ironrsl.lemmas.HeartbeatDeadlines.isFirm;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.election;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.executed;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.goes;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isLive;
-import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isReplied;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isSentTo;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isSentToAll;
-import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isSuspicion;
-import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.knowsSuspicion;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.logStart;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.max;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.viewOf;
+import static dev.ironwright.samples.ironrsl.lemmas.OverdueProgress.isAnswered;
+import static dev.ironwright.samples.ironrsl.lemmas.OverdueProgress.mayTimeOut;
+import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.isLost;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.now;
 
 import dev.ironwright.protocols.At;
@@ -33,16 +37,22 @@ import dev.ironwright.samples.ironrsl.RslMessage.MessageRequest;
 import dev.ironwright.samples.ironrsl.SchedulerActions.CheckForQuorumOfViewSuspicions;
 import dev.ironwright.samples.ironrsl.SchedulerActions.CheckForViewTimeout;
 import dev.ironwright.samples.ironrsl.SchedulerActions.MaybeSendHeartbeat;
-import dev.ironwright.samples.ironrsl.lemmas.IronRslLemmas.ProposerOwnsItsBallot;
+import dev.ironwright.samples.ironrsl.lemmas.HeartbeatDeadlines.HeartbeatIsInTime;
+import dev.ironwright.samples.ironrsl.lemmas.HeartbeatDeadlines.RegularHeartbeats;
+import dev.ironwright.samples.ironrsl.lemmas.HeartbeatDeadlines.RequestIsAtItsTime;
+import dev.ironwright.samples.ironrsl.lemmas.HeartbeatDeadlines.RequestsAreApart;
+import dev.ironwright.samples.ironrsl.lemmas.HeartbeatDeadlines.TimersAreNear;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessAssumptions.LiveQuorum;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessAssumptions.TakePart;
 import dev.ironwright.samples.ironrsl.lemmas.OverdueProgress.RequestBecomesOverdue;
+import dev.ironwright.samples.ironrsl.lemmas.OverdueProgress.SynchronyBegins;
+import dev.ironwright.samples.ironrsl.lemmas.ProgressInvariants.ExecutionIsBounded;
+import dev.ironwright.samples.ironrsl.lemmas.ProgressInvariants.LogsAreBounded;
+import dev.ironwright.samples.ironrsl.lemmas.ProgressInvariants.SomeLiveReplicaIsCurrent;
 import dev.ironwright.samples.ironrsl.lemmas.TimingTerms.Synchrony;
-import dev.ironwright.samples.ironrsl.lemmas.ViewDeadlines.RegularHeartbeats;
-import dev.ironwright.samples.ironrsl.lemmas.ViewDeadlines.ViewsStartAtTheFirst;
 
-/// The liveness lemmas that end any view in which a request has no reply. Unlike those of
-/// [ViewProgress], they wait for real timers, and need the variant `unsaturated`.
+/// The liveness lemmas that end any view in which a request has no reply. They wait for real
+/// timers, and need the variant `unsaturated`.
 @ProofOnly
 interface TimeoutProgress {
 
@@ -53,16 +63,47 @@ interface TimeoutProgress {
     }
 
     static boolean spreads(Packet<Heartbeat> it, At<Replica> source, At<Replica> destination) {
-        return goes(it, source, destination) && stuckView().isAtMost(it.message().bal());
+        return goes(it, source, destination)
+                && stuckView().isAtMost(it.message().bal())
+                && !isLost(it);
+    }
+
+    static boolean knowsSuspicion(At<Replica> replica, At<Replica> suspector) {
+        return stuckView().isBefore(viewOf(replica))
+                || viewOf(replica).equals(stuckView())
+                        && election(replica)
+                                .currentViewSuspectors()
+                                .contains(suspector.id().index());
+    }
+
+    static boolean isSuspicion(Packet<Heartbeat> it, At<Replica> source, At<Replica> destination) {
+        var bal = it.message().bal();
+        return goes(it, source, destination)
+                && !isLost(it)
+                && (stuckView().isBefore(bal)
+                        || bal.equals(stuckView()) && it.message().suspicious());
+    }
+
+    /// Returns a rank for a lemma whose work is a heartbeat, which may be postponed once.
+    static int postponements(boolean from, boolean to, At<Replica> sender, Bounds bounds) {
+        if (!from) return 2;
+        return to || isFirm(sender, bounds) ? 0 : 1;
     }
 
     /// The heartbeat timer expires again and again.
-    @Proof(uses = {Synchrony.class, RegularHeartbeats.class})
+    @Proof(
+            uses = {Synchrony.class, TimersAreNear.class, SynchronyBegins.class},
+            contracts = {RequestIsAtItsTime.class, RequestsAreApart.class})
     @Helpful(Clock.class)
-    record HeartbeatIsDue(At<Replica> host, Environment time) implements Recurs {
+    record HeartbeatIsDue(At<Replica> host, Environment time, Bounds bounds) implements Recurs {
         @Override
         public boolean holds() {
             return now(host, time) >= host.state().nextHeartbeatTime();
+        }
+
+        @Rank
+        int postponementsLeft() {
+            return isFirm(host, bounds) ? 0 : 1;
         }
 
         @Rank
@@ -77,11 +118,15 @@ interface TimeoutProgress {
                 Synchrony.class,
                 TakePart.class,
                 RegularHeartbeats.class,
-                ViewsStartAtTheFirst.class,
-                HeartbeatIsDue.class
-            })
+                HeartbeatIsDue.class,
+                TimersAreNear.class,
+                SynchronyBegins.class,
+                HeartbeatIsInTime.class
+            },
+            contracts = {RequestIsAtItsTime.class, RequestsAreApart.class})
     @Helpful(MaybeSendHeartbeat.class)
-    record ViewIsAnnounced(At<Replica> replica, At<Replica> other, Packets<Heartbeat> heartbeats)
+    record ViewIsAnnounced(
+            At<Replica> replica, At<Replica> other, Packets<Heartbeat> heartbeats, Bounds bounds)
             implements Settles {
         @Override
         public boolean from() {
@@ -93,10 +138,15 @@ interface TimeoutProgress {
             return stuckView().isAtMost(viewOf(other))
                     || heartbeats.stream().anyMatch(it -> spreads(it, replica, other));
         }
+
+        @Rank
+        int postponementsLeft() {
+            return postponements(from(), to(), replica, bounds);
+        }
     }
 
     /// Another follows it.
-    @Proof(uses = {Synchrony.class, TakePart.class, RegularHeartbeats.class})
+    @Proof(uses = {Synchrony.class, TakePart.class})
     record ViewArrives(At<Replica> replica, At<Replica> other, Packets<Heartbeat> heartbeats)
             implements Settles {
         @Override
@@ -138,7 +188,9 @@ interface TimeoutProgress {
                 TakePart.class,
                 RegularHeartbeats.class,
                 RequestBecomesOverdue.class,
-                EpochEnds.class
+                EpochEnds.class,
+                ExecutionIsBounded.class,
+                LogsAreBounded.class
             })
     @Helpful(CheckForViewTimeout.class)
     record ReplicaSuspects(
@@ -151,12 +203,23 @@ interface TimeoutProgress {
         public boolean from() {
             return isLive(other)
                     && isSentTo(other, requests, bounds)
-                    && stuckView().isAtMost(viewOf(other));
+                    && stuckView().isAtMost(viewOf(other))
+                    && mayTimeOut(other, bounds);
         }
 
         @Override
         public boolean to() {
-            return isReplied(replies) || knowsSuspicion(other, other, stuckView());
+            return isAnswered(replies) || knowsSuspicion(other, other);
+        }
+
+        @Rank
+        long executionsLeft() {
+            return max(bounds) - executed(other);
+        }
+
+        @Rank
+        long truncationsLeft() {
+            return max(bounds) - logStart(other);
         }
     }
 
@@ -166,29 +229,34 @@ interface TimeoutProgress {
                 Synchrony.class,
                 TakePart.class,
                 RegularHeartbeats.class,
-                ProposerOwnsItsBallot.class,
-                ViewsStartAtTheFirst.class,
-                HeartbeatIsDue.class
-            })
+                HeartbeatIsDue.class,
+                TimersAreNear.class,
+                SynchronyBegins.class,
+                HeartbeatIsInTime.class
+            },
+            contracts = {RequestIsAtItsTime.class, RequestsAreApart.class})
     @Helpful(MaybeSendHeartbeat.class)
     record SuspicionIsReported(
-            At<Replica> other, At<Replica> replica, Packets<Heartbeat> heartbeats)
+            At<Replica> other, At<Replica> replica, Packets<Heartbeat> heartbeats, Bounds bounds)
             implements Settles {
         @Override
         public boolean from() {
-            return isLive(other)
-                    && new Ballot(1, 0).isAtMost(stuckView())
-                    && knowsSuspicion(other, other, stuckView());
+            return isLive(other) && knowsSuspicion(other, other);
         }
 
         @Override
         public boolean to() {
-            return heartbeats.stream().anyMatch(it -> isSuspicion(it, other, replica, stuckView()));
+            return heartbeats.stream().anyMatch(it -> isSuspicion(it, other, replica));
+        }
+
+        @Rank
+        int postponementsLeft() {
+            return postponements(from(), to(), other, bounds);
         }
     }
 
     /// It is recorded.
-    @Proof(uses = {Synchrony.class, TakePart.class, RegularHeartbeats.class})
+    @Proof(uses = {Synchrony.class, TakePart.class})
     record SuspicionIsRecorded(
             At<Replica> other, At<Replica> replica, Packets<Heartbeat> heartbeats)
             implements Settles {
@@ -199,25 +267,66 @@ interface TimeoutProgress {
 
         @Override
         public boolean to() {
-            return knowsSuspicion(replica, other, stuckView());
+            return knowsSuspicion(replica, other);
         }
 
         @Helpful
         boolean helps(Packet<Heartbeat> it) {
-            return isSuspicion(it, other, replica, stuckView());
+            return isSuspicion(it, other, replica);
+        }
+    }
+
+    /// These two steps together.
+    @Proof(uses = {SuspicionIsReported.class, SuspicionIsRecorded.class})
+    record SuspicionSpreads(At<Replica> replica, At<Replica> other) implements Settles {
+        @Override
+        public boolean from() {
+            return isLive(replica) && isLive(other) && knowsSuspicion(other, other);
+        }
+
+        @Override
+        public boolean to() {
+            return knowsSuspicion(replica, other);
+        }
+    }
+
+    /// Some live replica does not lag. Its suspicion lets the lagging ones time out too.
+    @Proof(
+            uses = {
+                LiveQuorum.class,
+                SomeLiveReplicaIsCurrent.class,
+                ReplicaSuspects.class,
+                SuspicionSpreads.class
+            })
+    record AllSuspect(
+            At<Replica> follower,
+            Hosts<Replica> replicas,
+            Packets<MessageRequest> requests,
+            Packets<MessageReply> replies,
+            Bounds bounds)
+            implements Settles {
+        @Override
+        public boolean from() {
+            return isLive(follower)
+                    && isSentToAll(replicas, requests, bounds)
+                    && replicas.stream()
+                            .allMatch(it -> !isLive(it) || stuckView().isAtMost(viewOf(it)));
+        }
+
+        @Override
+        public boolean to() {
+            return isAnswered(replies) || knowsSuspicion(follower, follower);
         }
     }
 
     /// The suspicions of the live replicas suffice.
-    @Proof(uses = {Synchrony.class, TakePart.class, RegularHeartbeats.class, LiveQuorum.class})
+    @Proof(uses = {Synchrony.class, TakePart.class, LiveQuorum.class})
     @Helpful(CheckForQuorumOfViewSuspicions.class)
     record QuorumEndsView(At<Replica> replica, Hosts<Replica> replicas) implements Settles {
         @Override
         public boolean from() {
             return isLive(replica)
-                    && replicas.stream()
-                            .allMatch(
-                                    it -> !isLive(it) || knowsSuspicion(replica, it, stuckView()));
+                    && replicas.stream().allMatch(it -> !isLive(it) || knowsSuspicion(replica, it));
         }
 
         @Override
@@ -229,13 +338,11 @@ interface TimeoutProgress {
     /// So no replica stays in the view, unless the request has a reply.
     @Proof(
             uses = {
-                ViewsStartAtTheFirst.class,
                 ViewIsAnnounced.class,
                 ViewArrives.class,
-                ReplicaSuspects.class,
-                SuspicionIsReported.class,
-                SuspicionIsRecorded.class,
-                QuorumEndsView.class
+                QuorumEndsView.class,
+                AllSuspect.class,
+                SuspicionSpreads.class
             })
     record ViewEnds(
             At<Replica> replica,
@@ -253,7 +360,7 @@ interface TimeoutProgress {
 
         @Override
         public boolean to() {
-            return isReplied(replies);
+            return isAnswered(replies);
         }
     }
 }

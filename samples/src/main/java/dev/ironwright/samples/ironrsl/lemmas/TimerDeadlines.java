@@ -2,18 +2,18 @@ package dev.ironwright.samples.ironrsl.lemmas;
 
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.election;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.executed;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.hasExecutedNewBatch;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isLive;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isOverdue;
-import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isReplied;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isUsable;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.leads;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.max;
-import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.someHasLeft;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.view;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.viewOf;
 import static dev.ironwright.samples.ironrsl.lemmas.SlotTerms.maxSkew;
 import static dev.ironwright.samples.ironrsl.lemmas.SlotTerms.slotTime;
 import static dev.ironwright.samples.ironrsl.lemmas.SlotTerms.span;
+import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.isCurrent;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.isInOffice;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.isWaiting;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.maxDelay;
@@ -33,7 +33,8 @@ import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.protocols.Timed;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.Replica;
-import dev.ironwright.samples.ironrsl.RslMessage.MessageReply;
+import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
+import dev.ironwright.samples.ironrsl.lemmas.HeartbeatDeadlines.TimersAreNear;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessInvariants.StartWasSent;
 import dev.ironwright.samples.ironrsl.lemmas.Phase1Deadlines.Phase1EndsInTime;
 import dev.ironwright.samples.ironrsl.lemmas.ProgressInvariants.LogsAreBounded;
@@ -44,9 +45,8 @@ import dev.ironwright.samples.ironrsl.lemmas.SlotTerms.SpanIsNotNegative;
 import dev.ironwright.samples.ironrsl.lemmas.TimingTerms.LeaderDeadline;
 import dev.ironwright.samples.ironrsl.lemmas.TimingTerms.Synchrony;
 import dev.ironwright.samples.ironrsl.lemmas.ViewDeadlines.EntersInTime;
-import dev.ironwright.samples.ironrsl.lemmas.ViewDeadlines.TimersAreNear;
 
-/// The time bound for a reply, on the clock of any live replica and from the start of its own view
+/// The time bound for a new batch, on the clock of any live replica and from the start of its own view
 /// timer.
 @ProofOnly
 interface TimerDeadlines {
@@ -94,7 +94,7 @@ interface TimerDeadlines {
         }
     }
 
-    /// A live leader replies to an overdue request before it has executed the last slot.
+    /// A live leader with an overdue request executes a batch of its own, at the latest in the last slot.
     @Proof(
             uses = {
                 CloseClocks.class,
@@ -104,9 +104,9 @@ interface TimerDeadlines {
                 ViewExecutesInTime.class
             },
             contracts = {SpanIsNotNegative.class, SpanGrows.class})
-    record ViewAnswersInTime(
+    record ViewProgressesInTime(
             At<Replica> leader,
-            Packets<MessageReply> replies,
+            Packets<Message2a> proposals,
             Hosts<Replica> replicas,
             Environment time,
             Bounds bounds)
@@ -115,7 +115,7 @@ interface TimerDeadlines {
         public boolean pending() {
             return isInOffice(leader, replicas, bounds)
                     && isOverdue(leader)
-                    && !isReplied(replies)
+                    && !hasExecutedNewBatch(leader, proposals)
                     && isUsable(executed(leader), bounds);
         }
 
@@ -125,19 +125,19 @@ interface TimerDeadlines {
         }
     }
 
-    /// No live replica waits for that reply for longer than its patience.
+    /// No live replica waits for that execution for longer than its patience.
     @Proof(
             uses = {
                 CloseClocks.class,
                 EntersInTime.class,
                 LeaderTimerIsEarly.class,
-                ViewAnswersInTime.class
+                ViewProgressesInTime.class
             },
             contracts = SpanIsNotNegative.class)
     record ReplicaWaitsInTime(
             At<Replica> replica,
             At<Replica> leader,
-            Packets<MessageReply> replies,
+            Packets<Message2a> proposals,
             Hosts<Replica> replicas,
             Environment time,
             Bounds bounds)
@@ -152,11 +152,11 @@ interface TimerDeadlines {
             return isWaiting(replica, bounds)
                     && leads(leader)
                     && isLive(leader)
-                    && !someHasLeft(replicas)
+                    && isCurrent(replicas, bounds)
                     && (viewOf(leader).isBefore(view())
                             || isWaiting(leader, bounds) && isFresh(leader, bounds))
                     && isOverdue(leader)
-                    && !isReplied(replies)
+                    && !hasExecutedNewBatch(leader, proposals)
                     && isUsable(executed(leader), bounds);
         }
 

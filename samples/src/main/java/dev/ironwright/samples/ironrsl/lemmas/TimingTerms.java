@@ -14,10 +14,15 @@ import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Opaque;
+import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.protocols.Timely;
+import dev.ironwright.samples.ironrsl.Ballot;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.Replica;
+import dev.ironwright.samples.ironrsl.RslMessage.AppStateSupply;
+import dev.ironwright.samples.ironrsl.RslMessage.Heartbeat;
+import dev.ironwright.samples.ironrsl.RslMessage.MessageReply;
 
 /// The terms and assumptions of the time bounds. Each bound is measured on a replica's clock,
 /// from the latest start of its view timer. None assumes a stable view.
@@ -34,7 +39,51 @@ interface TimingTerms {
         return 1;
     }
 
-    @Assumed("The steps of live replicas and the packets between them take bounded time.")
+    @Opaque(arbitrary = true)
+    static int synchronyStart() {
+        return 0;
+    }
+
+    /// Returns a sequence number that no ballot exceeds before synchrony begins.
+    @Opaque(arbitrary = true)
+    static long lastEarlySeqno() {
+        return 0;
+    }
+
+    /// Returns false for a ballot whose packets need never arrive.
+    static boolean isLate(Ballot ballot) {
+        return ballot.seqno() > lastEarlySeqno();
+    }
+
+    /// Returns true for a packet that is sent only before synchrony begins, and need never arrive.
+    /// [#isLate] covers the packets of Paxos, and the client keeps repeating its request.
+    static boolean isLost(Packet<?> packet) {
+        return switch (packet.message()) {
+            case Heartbeat it -> isHeartbeatLost(packet.source(), packet.destination(), it);
+            case AppStateSupply it -> isSupplyLost(packet.source(), packet.destination(), it);
+            case MessageReply it -> isReplyLost(packet.source(), packet.destination(), it);
+            default -> false;
+        };
+    }
+
+    @Opaque(arbitrary = true)
+    static boolean isHeartbeatLost(HostId source, HostId destination, Heartbeat heartbeat) {
+        return false;
+    }
+
+    @Opaque(arbitrary = true)
+    static boolean isSupplyLost(HostId source, HostId destination, AppStateSupply supply) {
+        return false;
+    }
+
+    @Opaque(arbitrary = true)
+    static boolean isReplyLost(HostId source, HostId destination, MessageReply reply) {
+        return false;
+    }
+
+    @Assumed(
+            "From an unknown tick on, the steps of live replicas and their packets take bounded"
+                    + " time. Any earlier packet may be lost.")
     record Synchrony(Bounds bounds) implements Timely {
         @Override
         public int period() {
@@ -44,6 +93,16 @@ interface TimingTerms {
         @Override
         public int delay() {
             return maxDelay();
+        }
+
+        @Override
+        public int start() {
+            return synchronyStart();
+        }
+
+        @Override
+        public boolean loses(Packet<?> packet) {
+            return isLost(packet);
         }
 
         @Override
@@ -67,17 +126,34 @@ interface TimingTerms {
         return timerStart(leader) + 2L * maxPeriod() + 2L * maxDelay();
     }
 
-    /// The live replica is in the view, and its timer has not saturated.
+    static boolean isUnsaturated(long time, Bounds bounds) {
+        return bounds.parameters().boundedSum(time, 1) > time;
+    }
+
+    static boolean hasHeartbeats(At<Replica> replica, Bounds bounds) {
+        return isUnsaturated(replica.state().nextHeartbeatTime(), bounds);
+    }
+
+    /// The live replica is in a late view. Its view timer has started since synchrony began, and
+    /// no timer has saturated.
     static boolean isWaiting(At<Replica> replica, Bounds bounds) {
-        long end = election(replica).epochEndTime();
         return isLive(replica)
                 && viewOf(replica).equals(view())
-                && bounds.parameters().boundedSum(end, 1) > end;
+                && isLate(view())
+                && timerStart(replica) >= synchronyStart()
+                && isUnsaturated(election(replica).epochEndTime(), bounds)
+                && hasHeartbeats(replica, bounds);
+    }
+
+    /// No replica has left the view, and no heartbeat timer has saturated.
+    static boolean isCurrent(Hosts<Replica> replicas, Bounds bounds) {
+        return !someHasLeft(replicas)
+                && replicas.stream().allMatch(it -> hasHeartbeats(it, bounds));
     }
 
     /// The leader is waiting in the view, and no replica has left it.
     static boolean isInOffice(At<Replica> leader, Hosts<Replica> replicas, Bounds bounds) {
-        return leads(leader) && isWaiting(leader, bounds) && !someHasLeft(replicas);
+        return leads(leader) && isWaiting(leader, bounds) && isCurrent(replicas, bounds);
     }
 
     /// A deadline on the leader's clock.

@@ -4,6 +4,7 @@ import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.executed;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.goes;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isLive;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.view;
+import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.isLost;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.maxDelay;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.phase1End;
 
@@ -23,6 +24,7 @@ import dev.ironwright.samples.ironrsl.RslMessage.AppStateRequest;
 import dev.ironwright.samples.ironrsl.RslMessage.AppStateSupply;
 import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
 import dev.ironwright.samples.ironrsl.RslMessage.StartingPhase2;
+import dev.ironwright.samples.ironrsl.lemmas.HeartbeatDeadlines.TimersAreNear;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessAssumptions.LiveQuorum;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessAssumptions.TakePart;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessInvariants.BallotsAreWithinView;
@@ -54,7 +56,8 @@ interface TransferDeadlines {
     static boolean suffices(Packet<AppStateSupply> it, At<Replica> replica, long first) {
         return isLive(it.source())
                 && it.destination().equals(replica.id())
-                && it.message().opn() >= first;
+                && it.message().opn() >= first
+                && !isLost(it);
     }
 
     /// A leader announces the same first slot to all.
@@ -125,7 +128,8 @@ interface TransferDeadlines {
                 AsksInTime.class,
                 BallotsAreWithinView.class,
                 LiveReplicaCoversTruncation.class,
-                ExecutionIsBounded.class
+                ExecutionIsBounded.class,
+                TimersAreNear.class
             })
     record SuppliesInTime(
             At<Replica> leader,

@@ -1,13 +1,13 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
+import static dev.ironwright.samples.ironrsl.lemmas.HeartbeatDeadlines.isDueSoonAfter;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.checkpoint;
-import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.executed;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.goes;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isLive;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.logStart;
 import static dev.ironwright.samples.ironrsl.lemmas.SlotTerms.maxSkew;
+import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.isLost;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.maxPeriod;
-import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.now;
 
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Environment;
@@ -24,31 +24,33 @@ import dev.ironwright.samples.ironrsl.Replica;
 import dev.ironwright.samples.ironrsl.RslMessage.Heartbeat;
 import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
 import dev.ironwright.samples.ironrsl.RslMessage.StartingPhase2;
-import dev.ironwright.samples.ironrsl.SchedulerActions.MaybeSendHeartbeat;
 import dev.ironwright.samples.ironrsl.SchedulerActions.TruncateLogBasedOnCheckpoints;
 import dev.ironwright.samples.ironrsl.SendingInvariants.ReplicaConstantsAllConsistent;
+import dev.ironwright.samples.ironrsl.lemmas.HeartbeatDeadlines.HeartbeatIsInTime;
+import dev.ironwright.samples.ironrsl.lemmas.HeartbeatDeadlines.RegularHeartbeats;
+import dev.ironwright.samples.ironrsl.lemmas.HeartbeatDeadlines.RequestIsAtItsTime;
+import dev.ironwright.samples.ironrsl.lemmas.HeartbeatDeadlines.RequestsAreApart;
+import dev.ironwright.samples.ironrsl.lemmas.HeartbeatDeadlines.TimersAreNear;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessAssumptions.LiveQuorum;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessAssumptions.TakePart;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.CheckpointIsNthHighest;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.EmptyListStaysEmpty;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessInvariants.FirstSlotIsLeast;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessInvariants.ProposerFollowsView;
 import dev.ironwright.samples.ironrsl.lemmas.Phase1Deadlines.Phase1EndsInTime;
-import dev.ironwright.samples.ironrsl.lemmas.Phase2Deadlines.FirstSlotIsLeast;
-import dev.ironwright.samples.ironrsl.lemmas.ReplicaContracts.ExecutionAddsNoRequest;
 import dev.ironwright.samples.ironrsl.lemmas.SlotDeadlines.ReachesInTime;
 import dev.ironwright.samples.ironrsl.lemmas.SlotTerms.CloseClocks;
 import dev.ironwright.samples.ironrsl.lemmas.SlotTerms.SlotStep;
 import dev.ironwright.samples.ironrsl.lemmas.SlotTerms.SlotTimes;
 import dev.ironwright.samples.ironrsl.lemmas.SlotTerms.SpanIsNotNegative;
 import dev.ironwright.samples.ironrsl.lemmas.TimingTerms.Synchrony;
-import dev.ironwright.samples.ironrsl.lemmas.ViewDeadlines.RegularHeartbeats;
-import dev.ironwright.samples.ironrsl.lemmas.ViewDeadlines.TimersAreNear;
 
 /// The time bound within which the leader's log has room for a slot.
 @ProofOnly
 interface TruncationDeadlines {
 
     static boolean reports(Packet<Heartbeat> it, At<Replica> other, At<Replica> leader, long opn) {
-        return goes(it, other, leader) && it.message().opnCkpt() >= opn;
+        return goes(it, other, leader) && it.message().opnCkpt() >= opn && !isLost(it);
     }
 
     /// The heartbeat that reports the earlier slots is due soon.
@@ -61,9 +63,15 @@ interface TruncationDeadlines {
                 CloseClocks.class,
                 RegularHeartbeats.class,
                 TimersAreNear.class,
-                ReachesInTime.class
+                ReachesInTime.class,
+                HeartbeatIsInTime.class
             },
-            contracts = {ExecutionAddsNoRequest.class, SpanIsNotNegative.class})
+            contracts = {
+                EmptyListStaysEmpty.class,
+                SpanIsNotNegative.class,
+                RequestIsAtItsTime.class,
+                RequestsAreApart.class
+            })
     record CheckpointIsDue(
             At<Replica> leader,
             At<Replica> other,
@@ -81,53 +89,11 @@ interface TruncationDeadlines {
             return !(needs(opn)
                             && isLive(other)
                             && heartbeats.stream().noneMatch(it -> reports(it, other, leader, opn)))
-                    || other.state().nextHeartbeatTime() <= checkpointTime(opn);
+                    || isDueSoonAfter(slotStart(opn) + maxSkew(), other, bounds);
         }
     }
 
-    /// The replica sends it.
-    @Proof(
-            uses = {
-                Synchrony.class,
-                TakePart.class,
-                ProposerFollowsView.class,
-                Phase1EndsInTime.class,
-                CloseClocks.class,
-                RegularHeartbeats.class,
-                CheckpointIsDue.class,
-                ReachesInTime.class
-            },
-            contracts = {ExecutionAddsNoRequest.class, SpanIsNotNegative.class})
-    @Helpful(MaybeSendHeartbeat.class)
-    record ReportsInTime(
-            At<Replica> other,
-            At<Replica> leader,
-            @In("positions") long first,
-            @In("positions") long opn,
-            Packets<Heartbeat> heartbeats,
-            Packets<StartingPhase2> starts,
-            Packets<Message2a> proposals,
-            Hosts<Replica> replicas,
-            Environment time,
-            Bounds bounds)
-            implements SlotStep {
-        @Override
-        public boolean pending() {
-            return needs(opn)
-                    && first < opn
-                    && isLive(other)
-                    && executed(other) >= opn
-                    && now(other, time) >= other.state().nextHeartbeatTime()
-                    && heartbeats.stream().noneMatch(it -> reports(it, other, leader, opn));
-        }
-
-        @Override
-        public long due() {
-            return checkpointTime(opn) + maxSkew() + maxPeriod();
-        }
-    }
-
-    /// The leader records it.
+    /// The replica sends it, and the leader records it.
     @Proof(
             uses = {
                 Synchrony.class,
@@ -136,9 +102,10 @@ interface TruncationDeadlines {
                 Phase1EndsInTime.class,
                 CloseClocks.class,
                 ReplicaConstantsAllConsistent.class,
-                ReportsInTime.class
+                CheckpointIsDue.class,
+                HeartbeatIsInTime.class
             },
-            contracts = {ExecutionAddsNoRequest.class, SpanIsNotNegative.class})
+            contracts = {EmptyListStaysEmpty.class, SpanIsNotNegative.class})
     record RecordsInTime(
             At<Replica> leader,
             At<Replica> other,
@@ -181,10 +148,12 @@ interface TruncationDeadlines {
                 CloseClocks.class,
                 LiveQuorum.class,
                 ReplicaConstantsAllConsistent.class,
-                RecordsInTime.class
+                RecordsInTime.class,
+                CheckpointIsDue.class,
+                HeartbeatIsInTime.class
             },
             contracts = {
-                ExecutionAddsNoRequest.class,
+                EmptyListStaysEmpty.class,
                 SpanIsNotNegative.class,
                 CheckpointIsNthHighest.class
             })
@@ -222,10 +191,11 @@ interface TruncationDeadlines {
                 FirstSlotIsLeast.class,
                 ReachesInTime.class,
                 CheckpointIsDue.class,
-                ReportsInTime.class,
                 RecordsInTime.class,
-                TruncatesInTime.class
-            })
+                TruncatesInTime.class,
+                HeartbeatIsInTime.class
+            },
+            contracts = SpanIsNotNegative.class)
     record LogEmptiesInTime(
             At<Replica> leader,
             @In("positions") long first,

@@ -1,7 +1,7 @@
 /// The lemmas, contracts and theorems of IronRSL's proofs.
 ///
 /// The protocol does not depend on this package. `IronRslTheorem` states the safety theorem,
-/// and `LivenessTheorems` the liveness theorems. The sample's `README.md` describes each proof
+/// and `LateViewProgress` the liveness theorem. The sample's `README.md` describes each proof
 /// and its files.
 @NullMarked
 package dev.ironwright.samples.ironrsl.lemmas;
