@@ -100,6 +100,21 @@ class TimeBoundCommandsTest {
     }
 
     @Test
+    void claimsThatCannotShareAProofAreAUsageError() throws IOException {
+        var source =
+                BELL.replace(".clocks(4)", "")
+                        .replace("record Ring()", "record Ring(@Now long now)")
+                        .replace(
+                                "int period) {}",
+                                "int period) { java.util.List<Long> nows() { return"
+                                        + " java.util.List.of(0L); } }");
+        assertReports(
+                Run.of("prove", write(source), "--property", "InTime", "--property", "Rings"),
+                151,
+                "InTime and Rings cannot share a proof");
+    }
+
+    @Test
     void searchesOmitOrRejectADeadline() throws IOException {
         var file = write(BELL);
         var withLemmas = Run.of("liveness", file, "--lemmas");

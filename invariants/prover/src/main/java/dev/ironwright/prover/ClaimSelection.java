@@ -78,7 +78,7 @@ record ClaimSelection(
 
     /// Classifies a model's claims.
     ///
-    /// @throws IllegalArgumentException if a name is not that of a safety claim, or there is none
+    /// @throws ProofRequestException if a name is not that of a safety claim, or there is none
     static ClaimSelection of(Model model, ProofRequest request, ProofPlans plans) {
         var propertyNames = requestedNames(request, plans);
         var lemmaNames = request.strategy().lemmaNames();
@@ -90,7 +90,7 @@ record ClaimSelection(
         var provableNames = Values.map(provableClaims, ClaimType::name);
         var requested = requestedAmong(provableClaims, propertyNames, request, plans);
         if (requested.isEmpty() && propertyNames.isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new ProofRequestException(
                     "the model has no safety claims to prove; add a claim that implements"
                             + " Invariant");
         }
@@ -100,7 +100,7 @@ record ClaimSelection(
                         model.claim(name).isPresent()
                                 ? "only safety and liveness claims can be proved, and %s is not one"
                                 : "no such property: %s";
-                throw new IllegalArgumentException(
+                throw new ProofRequestException(
                         problem.formatted(name) + "; choose one of " + provableNames);
             }
         }
@@ -155,7 +155,7 @@ record ClaimSelection(
                 if (conflicts.isEmpty() || safety.isEmpty()) {
                     requested.add(claim);
                 } else if (isNamed) {
-                    throw new IllegalArgumentException(
+                    throw new ProofRequestException(
                             "%s cannot share a proof with the safety claims, which fix %s to another value; to prove it alone, %s"
                                     .formatted(
                                             claim.name(),

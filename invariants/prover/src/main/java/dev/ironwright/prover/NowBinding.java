@@ -25,7 +25,7 @@ final class NowBinding {
     /// Returns the model to prove instead of the declared one. The ticks of declared clocks
     /// have a unit of their own, so nothing is bound to them.
     ///
-    /// @throws IllegalArgumentException if only some of the requested claims need the binding
+    /// @throws ProofRequestException if only some of the requested claims need the binding
     static Optional<Model> modelFor(ClaimSelection selection, Model model, Setup setup) {
         var timed = Values.filter(selection.requestedClaims(), it -> !it.timeLimits().isEmpty());
         if (timed.isEmpty()
@@ -36,7 +36,7 @@ final class NowBinding {
         for (var claim : selection.requestedClaims()) {
             if (!timed.contains(claim)) {
                 var remedy = "to prove one of them alone, " + Advice.SELECT_CLAIM.text();
-                throw new IllegalArgumentException(
+                throw new ProofRequestException(
                         ("%s and %s cannot share a proof, because only the first rests on a"
                                         + " Timely assumption, under which @Now reads a clock; %s")
                                 .formatted(timed.getFirst().name(), claim.name(), remedy));

@@ -39,7 +39,7 @@ public final class Prover {
     /// Attempts a proof, and blocks until it ends. Z3 is loaded on the first call.
     ///
     /// @param progressListener receives a description of each task, possibly on another thread
-    /// @throws IllegalArgumentException if the request names an unknown bound or a claim that is
+    /// @throws ProofRequestException if the request names an unknown bound or a claim that is
     ///     neither a safety nor a liveness claim, or if it selects no claim
     /// @throws IllegalStateException if the translation disagrees with the compiled model, which
     ///     is an internal error

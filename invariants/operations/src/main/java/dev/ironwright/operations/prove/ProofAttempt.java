@@ -1,5 +1,7 @@
 package dev.ironwright.operations.prove;
 
+import dev.ironwright.prover.ProofRequestException;
+
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.operations.induct.InductionCheck;
@@ -28,7 +30,7 @@ public record ProofAttempt(Loaded loadedModel, ProofRequest request) {
 
     /// Validates the request.
     ///
-    /// @throws IllegalArgumentException if the model has no safety claims, or lacks a claim or
+    /// @throws ProofRequestException if the model has no safety claims, or lacks a claim or
     ///     maximum that the request names
     public ProofAttempt {
         var livenessNames = livenessClaimNames(loadedModel.model());
@@ -43,14 +45,14 @@ public record ProofAttempt(Loaded loadedModel, ProofRequest request) {
             livenessNames = livenessClaimNames(fullModel);
         }
         if (request.includesLiveness() && livenessNames.isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new ProofRequestException(
                     loadedModel.name()
                             + " has no liveness claims to prove; add one, such as a LeadsTo");
         }
         if (claimNames.isEmpty()
                 && !request.includesLiveness()
                 && Collections.disjoint(request.propertyNames(), livenessNames)) {
-            throw new IllegalArgumentException(
+            throw new ProofRequestException(
                     loadedModel.name()
                             + " has no safety claims to prove; add an invariant or a refinement"
                             + (livenessNames.isEmpty()
@@ -58,7 +60,7 @@ public record ProofAttempt(Loaded loadedModel, ProofRequest request) {
                                     : ", or " + Advice.SELECT_LIVENESS.text()));
         }
         if (request.strategy().assumesLemmas() && request.propertyNames().isEmpty()) {
-            throw new IllegalArgumentException(Advice.SELECT_CLAIM_TO_WORK_ON.text());
+            throw new ProofRequestException(Advice.SELECT_CLAIM_TO_WORK_ON.text());
         }
         requireKnownNames(
                 livenessNames.isEmpty() ? "safety claim" : "safety or liveness claim",
@@ -138,7 +140,7 @@ public record ProofAttempt(Loaded loadedModel, ProofRequest request) {
             String noun, List<String> requestedNames, List<String> knownNames) {
         for (var name : requestedNames) {
             if (!knownNames.contains(name)) {
-                throw new IllegalArgumentException(
+                throw new ProofRequestException(
                         "%s is not a %s; %s"
                                 .formatted(
                                         name,

@@ -158,7 +158,7 @@ public final class ProveCommand implements Command {
                         modelChoice.load(
                                 LemmaFile.compile(modelChoice, options.hasOption("--infer"))));
         var loadedModel = model.compiledModel();
-        var attempt = createAttempt(loadedModel, request.withTimeLimit(timeLimit.timeLeft()));
+        var attempt = new ProofAttempt(loadedModel, request.withTimeLimit(timeLimit.timeLeft()));
         rejectInferredLiveness(options, attempt);
         var lemmaFile =
                 options.hasOption(LemmaFile.OPTION)
@@ -287,14 +287,6 @@ public final class ProveCommand implements Command {
             throw OptionException.invalidValue("--emit", directoryName, "a folder");
         }
         return directory;
-    }
-
-    private static ProofAttempt createAttempt(Loaded loadedModel, ProofRequest request) {
-        try {
-            return new ProofAttempt(loadedModel, request);
-        } catch (IllegalArgumentException e) {
-            throw CommandFailure.usageError(String.valueOf(e.getMessage()));
-        }
     }
 
     private static void printHeader(

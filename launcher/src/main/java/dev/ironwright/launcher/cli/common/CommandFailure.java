@@ -1,5 +1,7 @@
 package dev.ironwright.launcher.cli.common;
 
+import dev.ironwright.prover.ProofRequestException;
+
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.store.CorruptStateDataException;
 import dev.ironwright.explorer.store.DiskException;
@@ -132,6 +134,7 @@ public final class CommandFailure extends RuntimeException {
                     MutationException _,
                     ScenarioSyntaxException _,
                     InductionException _,
+                    ProofRequestException _,
                     ItfException _,
                     GenerationException _,
                     CheckpointException _,
