@@ -43,6 +43,16 @@ class HostSetSearchTest {
             }
             """;
 
+    private static final String SEND_NOTES =
+            """
+            record Note(boolean isFirst) implements Message {}
+            record Send(boolean isFirst) implements HostAction<Counter> {
+                public Outcome<Counter> step(Counter c, Local at) {
+                    return to(c).send(at.self(), new Note(isFirst));
+                }
+            }
+            """;
+
     @Test
     void isSelectedForALargeModelAndCountsExactly() {
         var report = Agreement.check(counters(25, 9, ""), SELECTED);
@@ -120,21 +130,23 @@ class HostSetSearchTest {
     @Tag("integration")
     @Test
     void symbolicSearchIsSelectedWhereHostSetsGainNothing() {
-        var send =
-                """
-                record Note(boolean isFirst) implements Message {}
-                record Send(boolean isFirst) implements HostAction<Counter> {
-                    public Outcome<Counter> step(Counter c, Local at) {
-                        return to(c).send(at.self(), new Note(isFirst));
-                    }
-                }
-                """;
         var plan = SELECTED.withMany(1 << 14).withPartialOrder(Plan.PartialOrder.OFF);
-        var report = Agreement.check(counters(16, 0, send), plan);
+        var report = Agreement.check(counters(16, 0, SEND_NOTES), plan);
 
         assertEquals(new Verdict.Holds(), report.verdict());
         assertEquals(Order.SYMBOLIC, report.search());
         assertEquals(1L << 32, report.census().distinct());
+    }
+
+    @Test
+    void aSearchPastItsWidestLevelIsLeftToFinish() {
+        var model = counters(8, 0, SEND_NOTES);
+        var plan = SELECTED.withPartialOrder(Plan.PartialOrder.OFF);
+
+        // The symbolic trial is due before the widest level in the first search, and after it in
+        // the second.
+        assertEquals(Order.SYMBOLIC, Agreement.check(model, plan.withMany(1 << 15)).search());
+        assertEquals(Order.BREADTH_FIRST, Agreement.check(model, plan.withMany(3 << 16)).search());
     }
 
     @Test

@@ -96,12 +96,14 @@ final class CompetingSearches implements SearchAlgorithm {
     }
 
     private boolean shouldExpandLevel(Census statistics) {
+        // Once its levels shrink, the search is usually past the middle, and too far to overtake.
+        boolean isEnding = statistics.queued() < levelStatistics.queued();
         levelStatistics = statistics;
         long work = SearchAllowance.workOf(context, statistics);
         // If a slot is direct, its values rarely repeat, so sets of states would be small.
         if (decided == null
                 && work >= workAtNextTurn
-                && (areHostSetsAhead() || !levels.hasDirectSlots())) {
+                && (areHostSetsAhead() || !(isEnding || levels.hasDirectSlots()))) {
             giveTurns();
             workAtNextTurn = (areHostSetsAhead() ? 2 : GROWTH_WHILE_BEHIND) * work;
             workAtNextTurn =
