@@ -40,6 +40,7 @@ while IFS='|' read -r reduces model; do
 done <<'MODELS'
 no|iron-rsl:large
 no|raft
+yes|paxos-votes --set maxBallot=4
 yes|paxos --set acceptors=4
 yes|register-paxos --set clients=3
 yes|lock-ring --set epochs=9
