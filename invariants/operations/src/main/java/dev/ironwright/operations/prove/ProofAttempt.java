@@ -1,7 +1,5 @@
 package dev.ironwright.operations.prove;
 
-import dev.ironwright.prover.ProofRequestException;
-
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.operations.induct.InductionCheck;
@@ -13,6 +11,7 @@ import dev.ironwright.protocols.model.Model;
 import dev.ironwright.prover.ProofFindings;
 import dev.ironwright.prover.ProofReport;
 import dev.ironwright.prover.ProofRequest;
+import dev.ironwright.prover.ProofRequestException;
 import dev.ironwright.prover.Prover;
 import dev.ironwright.reports.ClaimKind;
 

@@ -25,7 +25,6 @@ import dev.ironwright.operations.prove.LemmaPolicy;
 import dev.ironwright.operations.prove.ProofAttempt;
 import dev.ironwright.operations.prove.ProofDocument;
 import dev.ironwright.protocols.Values;
-import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.prover.ProofOutcome;
 import dev.ironwright.prover.ProofRequest;

@@ -1,7 +1,5 @@
 package dev.ironwright.launcher.cli.common;
 
-import dev.ironwright.prover.ProofRequestException;
-
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.store.CorruptStateDataException;
 import dev.ironwright.explorer.store.DiskException;
@@ -16,6 +14,7 @@ import dev.ironwright.protocols.loader.UndecodableException;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.mutator.MutationException;
+import dev.ironwright.prover.ProofRequestException;
 import dev.ironwright.reports.TextFormat;
 import dev.ironwright.reports.itf.ItfException;
 import dev.ironwright.reports.options.OptionException;
