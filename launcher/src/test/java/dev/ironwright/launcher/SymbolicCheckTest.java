@@ -64,7 +64,27 @@ var run = Run.of("check", "lock", "--search", "host-sets", "--max-depth", "3");
 assertTrue(run.exit() != 0 && run.unwrappedErr().contains("--max-depth cannot be combined with --search host-sets"), run.err());
 }
 
-@Test void jsonOfSymbolicSearchHasNullForStatisticsThatNeedExplicitSearch() {
+@Test
+    void hostSetsRejectPartialOrderReduction() {
+        var run = Run.of("check", "lock", "--search", "host-sets", "--por", "on");
+
+        assertEquals(151, run.exit());
+        assertTrue(
+                run.unwrappedErr().contains("--por on cannot be combined with --search host-sets"),
+                run.err());
+    }
+
+    @Test
+    void incompleteSearchByHostSetsReportsItsStatesInsteadOfADepth() {
+        var run = Run.of("check", "paxos", "--search", "host-sets", "--max-states", "1000");
+
+        assertEquals(78, run.exit(), run.out());
+        assertTrue(
+                run.out().matches("(?s).*No violation in the [0-9,]+ states explored; stopped.*"),
+                run.out());
+    }
+
+    @Test void jsonOfSymbolicSearchHasNullForStatisticsThatNeedExplicitSearch() {
         var json =
                 Run.of(
                                 "check",

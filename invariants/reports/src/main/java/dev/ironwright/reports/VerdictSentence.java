@@ -351,10 +351,13 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
         if (hasOnlyLivenessClaims()) {
             return "was found, but liveness is not decided";
         }
+        var scope = hasLivenessClaims() ? "of safety " : "";
+        // Host sets have no levels, so a depth of 1 would hide all that they have checked.
+        if (report.search() == Order.HOST_SETS && holdsWithin.depth() == 1) {
+            return scope + "in the " + formatCount(report.census().states(), "state") + " explored";
+        }
         if (holdsWithin.depth() > 0) {
-            return (hasLivenessClaims() ? "of safety " : "")
-                    + "in all behaviours of up to "
-                    + formatCount(holdsWithin.depth(), "state");
+            return scope + "in all behaviours of up to " + formatCount(holdsWithin.depth(), "state");
         }
         return report.plan().order() == Order.DEPTH_FIRST
                 ? "in the states explored, but no depth was covered completely"

@@ -172,12 +172,8 @@ public final class SearchOptions {
             requireBreadthFirst(CHECKPOINT_OPTION, plan);
         }
         boolean searchesSets = plan.order() == Order.SYMBOLIC || plan.order() == Order.HOST_SETS;
-        if (plan.order() == Order.HOST_SETS && hasOption("--max-depth")) {
-            throw OptionException.conflictingOption(
-                    "--max-depth",
-                    "requires a search by levels",
-                    "--max-depth cannot be combined with --search host-sets",
-                    "Remove one of the two options.");
+        if (plan.order() == Order.HOST_SETS) {
+            requireSupportByHostSets(plan);
         }
         if (searchesSets && hasOption("--goal")) {
             throw OptionException.conflictingOption(
@@ -238,6 +234,23 @@ public final class SearchOptions {
                         .findAny();
         return optionValue(CLUSTER_OPTION)
                 .map(masterUrl -> new ClusterOptions(masterUrl, partitionCount));
+    }
+
+    private void requireSupportByHostSets(Plan plan) {
+        if (hasOption("--max-depth")) {
+            throw OptionException.conflictingOption(
+                    "--max-depth",
+                    "requires a search by levels",
+                    "--max-depth cannot be combined with --search host-sets",
+                    "Remove one of the two options.");
+        }
+        if (plan.partialOrder() == Plan.PartialOrder.ON) {
+            throw OptionException.conflictingOption(
+                    "--por",
+                    "requires breadth-first search",
+                    "--por on cannot be combined with --search host-sets",
+                    "Remove one of the two options.");
+        }
     }
 
     private Plan withoutOptimizations(Plan plan) {

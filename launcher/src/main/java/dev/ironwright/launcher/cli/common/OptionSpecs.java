@@ -139,11 +139,11 @@ public final class OptionSpecs {
     }
 
     public static OptionSpec searchOrderOption() {
-        return choiceOption(
+        return optionalChoiceOption(
                 "--search",
                 Order.labels(),
-                "the search algorithm; without it, a large breadth-first search",
-                "gives way to host-sets or symbolic where they are faster");
+                "the search algorithm (default: starts breadth-first, and",
+                "gives way to host-sets or symbolic where they are faster)");
     }
 
     public static OptionSpec formatOption() {
