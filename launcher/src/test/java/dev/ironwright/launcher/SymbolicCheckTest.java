@@ -1,6 +1,5 @@
 package dev.ironwright.launcher;
 
-import java.util.ArrayList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /// End-to-end tests of symbolic search and host sets.
@@ -41,30 +41,34 @@ class SymbolicCheckTest {
     }
 
     @Test
-void plainCheckSelectsHostSetsUnlessAnOptionNeedsSingleStates() throws IOException {
-var model = counters("Many counters.\nset: hosts=6\n") + ":wide";
-var selected = Run.of("check", model, "--format", "json").json();
+    void plainCheckSelectsHostSetsUnlessAnOptionNeedsSingleStates() throws IOException {
+        var model = counters("Many counters.\nset: hosts=6\n") + ":wide";
+        var selected = Run.of("check", model, "--format", "json").json();
 
-assertEquals("host-sets", selected.get("search").getAsString());
-assertEquals(1_000_000, selected.get("distinctStates").getAsLong());
-assertTrue(selected.get("depth").isJsonNull());
-for (var option : List.of(List.of("--search", "breadth-first"), List.of("--coverage"))) {
-var options = new ArrayList<>(List.of("check", model, "--format", "json"));
-options.addAll(option);
-var explicit = Run.of(options.toArray(String[]::new)).json();
-assertEquals("breadth-first", explicit.get("search").getAsString());
-assertEquals(1_000_000, explicit.get("distinctStates").getAsLong());
-}
-}
+        assertEquals("host-sets", selected.get("search").getAsString());
+        assertEquals(1_000_000, selected.get("distinctStates").getAsLong());
+        assertTrue(selected.get("depth").isJsonNull());
+        for (var option : List.of(List.of("--search", "breadth-first"), List.of("--coverage"))) {
+            var options = new ArrayList<>(List.of("check", model, "--format", "json"));
+            options.addAll(option);
+            var explicit = Run.of(options.toArray(String[]::new)).json();
+            assertEquals("breadth-first", explicit.get("search").getAsString());
+            assertEquals(1_000_000, explicit.get("distinctStates").getAsLong());
+        }
+    }
 
-@Test
-void hostSetsRejectADepthLimit() {
-var run = Run.of("check", "lock", "--search", "host-sets", "--max-depth", "3");
+    @Test
+    void hostSetsRejectADepthLimit() {
+        var run = Run.of("check", "lock", "--search", "host-sets", "--max-depth", "3");
 
-assertTrue(run.exit() != 0 && run.unwrappedErr().contains("--max-depth cannot be combined with --search host-sets"), run.err());
-}
+        assertTrue(
+                run.exit() != 0
+                        && run.unwrappedErr()
+                                .contains("--max-depth cannot be combined with --search host-sets"),
+                run.err());
+    }
 
-@Test
+    @Test
     void hostSetsRejectPartialOrderReduction() {
         var run = Run.of("check", "lock", "--search", "host-sets", "--por", "on");
 
@@ -84,7 +88,8 @@ assertTrue(run.exit() != 0 && run.unwrappedErr().contains("--max-depth cannot be
                 run.out());
     }
 
-    @Test void jsonOfSymbolicSearchHasNullForStatisticsThatNeedExplicitSearch() {
+    @Test
+    void jsonOfSymbolicSearchHasNullForStatisticsThatNeedExplicitSearch() {
         var json =
                 Run.of(
                                 "check",

@@ -357,7 +357,9 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
             return scope + "in the " + formatCount(report.census().states(), "state") + " explored";
         }
         if (holdsWithin.depth() > 0) {
-            return scope + "in all behaviours of up to " + formatCount(holdsWithin.depth(), "state");
+            return scope
+                    + "in all behaviours of up to "
+                    + formatCount(holdsWithin.depth(), "state");
         }
         return report.plan().order() == Order.DEPTH_FIRST
                 ? "in the states explored, but no depth was covered completely"
