@@ -19,11 +19,13 @@ import java.util.Optional;
 
 class OptionsViewModelTest {
 
+    private static final Plan DEFAULT_PLAN = Plan.DEFAULT.withSelectedSets(true);
+
     private final OptionsViewModel options = new OptionsViewModel();
 
     @Test
     void unchangedOptionsProduceTheDefaultSearchPlan() {
-        assertEquals(Plan.DEFAULT, options.plan());
+        assertEquals(DEFAULT_PLAN, options.plan());
         assertEquals(Map.of(), options.commandLineFlags().get());
     }
 
@@ -48,7 +50,7 @@ class OptionsViewModelTest {
                         + " --max-depth 12 --max-states 1000000 --max-time 5m",
                 command());
         options.reset();
-        assertEquals(Plan.DEFAULT, options.plan());
+        assertEquals(DEFAULT_PLAN, options.plan());
     }
 
     @Test
@@ -58,7 +60,7 @@ class OptionsViewModelTest {
         strategy.partialOrderProperty().set(Plan.PartialOrder.OFF);
         strategy.memoryLimitProperty().set("4 G");
         assertEquals(
-                Plan.DEFAULT
+                DEFAULT_PLAN
                         .withSymmetry(Plan.Symmetry.ON)
                         .withPartialOrder(Plan.PartialOrder.OFF)
                         .withStorage(Plan.DEFAULT.storage().withMemory(4L << 30)),
@@ -74,7 +76,7 @@ class OptionsViewModelTest {
         strategy.orderProperty().set(Order.BREADTH_FIRST);
         assertEquals("./ironwright check lock --por off --memory 4g --exact", command());
         options.reset();
-        assertEquals(Plan.DEFAULT, options.plan());
+        assertEquals(DEFAULT_PLAN, options.plan());
     }
 
     @ParameterizedTest(name = "depth {0}, states {1}, time {2}: {3}")
