@@ -21,10 +21,20 @@ public record Environment(
     /// The number of faults of each kind that may still occur.
     ///
     /// @param crashes the remaining crashes, by role name
-    public record Budget(Map<String, Integer> crashes, int drops, int duplicates, int partitions) {
+    public record Budget(
+            Map<String, Integer> crashes,
+            int drops,
+            int duplicates,
+            int partitions,
+            @Added int resets) {
 
         public Budget {
             crashes = ImmutableMap.copyOf(crashes);
+        }
+
+        /// Creates a budget without resets.
+        public Budget(Map<String, Integer> crashes, int drops, int duplicates, int partitions) {
+            this(crashes, drops, duplicates, partitions, 0);
         }
     }
 
@@ -50,7 +60,8 @@ public record Environment(
                         crashBudgets.buildOrThrow(),
                         faults.drops(),
                         faults.duplicates(),
-                        faults.partitions());
+                        faults.partitions(),
+                        faults.resets());
         return new Environment(budget, Set.of(), Set.of(), clocks.buildOrThrow());
     }
 

@@ -26,13 +26,15 @@ import java.util.stream.Stream;
 /// @param duplicates the number of packets that a non-duplicating network may duplicate
 /// @param partitions the number of network partitions
 /// @param kinds the allowed kinds of partition
+/// @param resets the number of connection resets, in addition to those that crashes cause
 public record Faults(
         List<Crashes<?>> crashes,
         int drops,
         int duplicates,
         int partitions,
         Optional<Clocks> clocks,
-        Set<Partition> kinds)
+        Set<Partition> kinds,
+        int resets)
         implements Assumption {
 
     /// The kinds of network partition.
@@ -91,18 +93,19 @@ public record Faults(
         requireNonNegative("drops", drops);
         requireNonNegative("duplicates", duplicates);
         requireNonNegative("partitions", partitions);
+        requireNonNegative("resets", resets);
         clocks.ifPresent(faultLimit -> requireNonNegative("last", faultLimit.last));
         clocks.ifPresent(faultLimit -> requireNonNegative("skew", faultLimit.skew));
     }
 
-    /// Creates a fault model whose partitions are all complete.
+    /// Creates a fault model without resets, whose partitions are all complete.
     public Faults(
             List<Crashes<?>> crashes,
             int drops,
             int duplicates,
             int partitions,
             Optional<Clocks> clocks) {
-        this(crashes, drops, duplicates, partitions, clocks, Set.of(Partition.COMPLETE));
+        this(crashes, drops, duplicates, partitions, clocks, Set.of(Partition.COMPLETE), 0);
     }
 
     private static void requireNonNegative(String settingName, int value) {
@@ -119,7 +122,7 @@ public record Faults(
 
     /// Allows `maxCrashes` crashes in total among the hosts of a role. A crash applies
     /// `stateAfterCrash` to the host's state. Until it restarts, the host takes no steps and its
-    /// packets stay in flight.
+    /// packets stay in flight. On [Network#CONNECTIONS], a crash resets the host's connections.
     public <H> Faults crashes(
             Class<H> stateClass, int maxCrashes, UnaryOperator<H> stateAfterCrash) {
         return withCrashes(new Crashes<>(stateClass, maxCrashes, stateAfterCrash));
@@ -140,23 +143,31 @@ public record Faults(
     private Faults withCrashes(Crashes<?> newCrashes) {
         var allCrashes = new ArrayList<>(crashes);
         allCrashes.add(newCrashes);
-        return new Faults(allCrashes, drops, duplicates, partitions, clocks, kinds);
+        return new Faults(allCrashes, drops, duplicates, partitions, clocks, kinds, resets);
     }
 
     /// Allows `maxDrops` lost packets. Has no effect on lossy or duplicating networks.
     public Faults drops(int maxDrops) {
         RepeatedSettings.reportIfReplaced(maxDrops < drops, "drops");
-        return new Faults(crashes, maxDrops, duplicates, partitions, clocks, kinds);
+        return new Faults(crashes, maxDrops, duplicates, partitions, clocks, kinds, resets);
     }
 
     /// Allows `maxDuplicates` duplicated packets. Has no effect on the duplicating network.
     public Faults duplicates(int maxDuplicates) {
         RepeatedSettings.reportIfReplaced(maxDuplicates < duplicates, "duplicates");
-        return new Faults(crashes, drops, maxDuplicates, partitions, clocks, kinds);
+        return new Faults(crashes, drops, maxDuplicates, partitions, clocks, kinds, resets);
+    }
+
+    /// Allows `maxResets` resets, each of the connection between any two hosts. Requires
+    /// [Network#CONNECTIONS].
+    public Faults resets(int maxResets) {
+        RepeatedSettings.reportIfReplaced(maxResets < resets, "resets");
+        return new Faults(crashes, drops, duplicates, partitions, clocks, kinds, maxResets);
     }
 
     /// Allows `maxPartitions` partitions into any two groups. Until a partition heals, packets
-    /// between the groups are delayed or, on a non-duplicating network, may be lost.
+    /// between the groups are delayed. A non-duplicating network other than
+    /// [Network#CONNECTIONS] may also lose them.
     public Faults partitions(int maxPartitions) {
         return partitions(maxPartitions, Partition.COMPLETE);
     }
@@ -171,7 +182,7 @@ public record Faults(
         requireNonNegative("partitions", maxPartitions);
         if (partitions == 0 || newKinds.containsAll(kinds)) {
             RepeatedSettings.reportIfReplaced(maxPartitions < partitions, "partitions");
-            return new Faults(crashes, drops, duplicates, maxPartitions, clocks, newKinds);
+            return new Faults(crashes, drops, duplicates, maxPartitions, clocks, newKinds, resets);
         }
         int partitionBudget = Math.max(maxPartitions, partitions);
         var allKinds = maxPartitions == 0 ? kinds : Sets.union(kinds, newKinds);
@@ -180,7 +191,7 @@ public record Faults(
                 "partitions",
                 "is combined with the first: %s share a budget of %s. List all kinds in one call"
                         .formatted(allKinds, partitionBudget));
-        return new Faults(crashes, drops, duplicates, partitionBudget, clocks, allKinds);
+        return new Faults(crashes, drops, duplicates, partitionBudget, clocks, allKinds, resets);
     }
 
     /// Returns the faults of `laterFaults`, and those of this for which `laterFaults` has no
@@ -200,13 +211,22 @@ public record Faults(
             }
         }
         var combinedFaults =
-                new Faults(allCrashes, drops, duplicates, partitions, laterFaults.clocks, kinds);
+                new Faults(
+                        allCrashes,
+                        drops,
+                        duplicates,
+                        partitions,
+                        laterFaults.clocks,
+                        kinds,
+                        resets);
         combinedFaults =
                 laterFaults.drops > 0 ? combinedFaults.drops(laterFaults.drops) : combinedFaults;
         combinedFaults =
                 laterFaults.duplicates > 0
                         ? combinedFaults.duplicates(laterFaults.duplicates)
                         : combinedFaults;
+        combinedFaults =
+                laterFaults.resets > 0 ? combinedFaults.resets(laterFaults.resets) : combinedFaults;
         if (laterFaults.partitions > 0 || partitions == 0) {
             combinedFaults = combinedFaults.partitions(laterFaults.partitions, laterFaults.kinds);
         }
@@ -223,13 +243,14 @@ public record Faults(
     Faults withClocks(Clocks newClocks) {
         RepeatedSettings.reportIfReplaced(
                 clocks.isPresent() && !clocks.get().equals(newClocks), "clocks");
-        return new Faults(crashes, drops, duplicates, partitions, Optional.of(newClocks), kinds);
+        return new Faults(
+                crashes, drops, duplicates, partitions, Optional.of(newClocks), kinds, resets);
     }
 
     /// Returns true if any fault or clock tick can occur.
     public boolean happen() {
         return crashes.stream().anyMatch(faultLimit -> faultLimit.most > 0)
-                || drops + duplicates + partitions > 0
+                || drops + duplicates + partitions + resets > 0
                 || clocks.isPresent();
     }
 }

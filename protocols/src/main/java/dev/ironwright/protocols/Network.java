@@ -15,7 +15,11 @@ public enum Network {
     /// A reliable FIFO channel for each sender and receiver.
     ORDERED(true, false),
     /// First in, first out for each pair of hosts; any packet may be dropped.
-    ORDERED_LOSSY(true, true);
+    ORDERED_LOSSY(true, true),
+    /// A FIFO stream for each sender and receiver, as with TCP. A reset of the connection, or a
+    /// crash of either host, loses a suffix of the stream and puts a `ConnectionReset` at the
+    /// gap. Packets to a crashed host are lost. A partition only delays packets.
+    CONNECTIONS(true, false);
 
     private final boolean removesOnDelivery;
     private final boolean mayLosePackets;
@@ -30,14 +34,14 @@ public enum Network {
         return removesOnDelivery;
     }
 
-    /// True when packets may be dropped by a step of the network.
+    /// True when the network may drop any packet, even without a fault.
     public boolean loses() {
         return mayLosePackets;
     }
 
     /// True when packets of one pair of hosts arrive in the order sent.
     public boolean ordered() {
-        return this == ORDERED || this == ORDERED_LOSSY;
+        return this == ORDERED || this == ORDERED_LOSSY || this == CONNECTIONS;
     }
 
     /// The name on the command line, such as `unordered-lossy`.

@@ -276,7 +276,15 @@ public final class RandomSource {
                                 hasBacklog ? ", Backlog backlog" : "",
                                 hasBacklog ? ", n.backlog.items" : "",
                                 usesWith ? " implements Copyable<Node>" : ""));
-        setup(hosts, expressions.pick(List.of(Network.values())).name());
+        setup(
+                hosts,
+                expressions
+                        .pick(
+                                List.copyOf(
+                                        EnumSet.range(
+                                                Network.UNORDERED_DUPLICATING,
+                                                Network.ORDERED_LOSSY)))
+                        .name());
     }
 
     private void setup(int hosts, String network) {

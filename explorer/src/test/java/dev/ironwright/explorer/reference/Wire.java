@@ -24,7 +24,7 @@ sealed interface Wire {
         return switch (network) {
             case UNORDERED_DUPLICATING -> new PacketSet(ImmutableSet.of());
             case UNORDERED, UNORDERED_LOSSY -> new PacketMultiset(ImmutableMultiset.of());
-            case ORDERED, ORDERED_LOSSY -> new Queues(Map.of());
+            case ORDERED, ORDERED_LOSSY, CONNECTIONS -> new Queues(Map.of());
         };
     }
 

@@ -2,6 +2,7 @@ package dev.ironwright.prover;
 
 import dev.ironwright.protocols.Network;
 
+import java.util.EnumSet;
 import java.util.Random;
 import java.util.regex.Pattern;
 
@@ -141,7 +142,9 @@ final class RandomClockSource {
         for (int i = 0; i < RandomProvableSource.LEMMA_COUNT; i++) {
             template.append("record Lemma").append(i).append(i == 0 ? STEP_LEMMA : LEMMA);
         }
-        var networks = Network.values();
+        var networks =
+                EnumSet.range(Network.UNORDERED_DUPLICATING, Network.ORDERED_LOSSY)
+                        .toArray(Network[]::new);
         var source =
                 template.append("}")
                         .toString()

@@ -3,6 +3,7 @@ package dev.ironwright.prover;
 import dev.ironwright.protocols.Network;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 
@@ -138,7 +139,9 @@ final class RandomLiveSource {
     }
 
     private String generate() {
-        var network = List.of(Network.values()).get(random.nextInt(Network.values().length));
+        var networks =
+                List.copyOf(EnumSet.range(Network.UNORDERED_DUPLICATING, Network.ORDERED_LOSSY));
+        var network = networks.get(random.nextInt(networks.size()));
         addAction("A", "B", false, send(0.7), "self.flag");
         addAction("B", "C", random.nextBoolean(), send(0.2), "self.flag");
         addAction(

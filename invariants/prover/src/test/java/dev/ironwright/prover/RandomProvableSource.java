@@ -2,6 +2,7 @@ package dev.ironwright.prover;
 
 import dev.ironwright.protocols.Network;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -253,7 +254,13 @@ final class RandomProvableSource {
     private String generate() {
         var template =
                 new StringBuilder(
-                        MODEL.replace("$NETWORK", pick(List.of(Network.values())).name())
+                        MODEL.replace(
+                                        "$NETWORK",
+                                        pick(List.copyOf(
+                                                        EnumSet.range(
+                                                                Network.UNORDERED_DUPLICATING,
+                                                                Network.ORDERED_LOSSY)))
+                                                .name())
                                 .replace("$FAULTS", pick(FAULTS))
                                 .replace("$KEY", Integer.toString(UNSAMPLED_KEY)));
         for (int i = 0; i < LEMMA_COUNT; i++) {

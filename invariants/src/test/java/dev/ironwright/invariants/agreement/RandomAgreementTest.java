@@ -40,7 +40,7 @@ class RandomAgreementTest {
                     case UNORDERED_LOSSY ->
                             "68 92 100 191 216 273 346 362 374 388 400 581 662 695 759 790 795 879"
                                     + " 883 970 1030 1144 1198 1282 1297";
-                    case ORDERED ->
+                    case ORDERED, CONNECTIONS ->
                             "51 95 116 182 255 263 284 309 331 453 542 572 602 662 695 707 957 1135"
                                     + " 1205 1228 1262 1312 1364 1365 1421";
                     case ORDERED_LOSSY ->

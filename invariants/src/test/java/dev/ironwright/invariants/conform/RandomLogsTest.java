@@ -28,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -171,7 +172,9 @@ class RandomLogsTest {
 
     private static Instance randomInstance(int i) {
         var model = Model.of(FaultyProtocol.class);
-        var network = List.of(Network.values()).get(i % Network.values().length);
+        var networks =
+                List.copyOf(EnumSet.range(Network.UNORDERED_DUPLICATING, Network.ORDERED_LOSSY));
+        var network = networks.get(i % networks.size());
         var names = Set.of("Walk", "Wake", "Hear", "Stamp", network.consumes() ? "" : "Survey");
         return new Model(
                         model.type(),

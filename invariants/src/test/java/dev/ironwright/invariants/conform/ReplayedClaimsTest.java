@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -207,7 +208,10 @@ class ReplayedClaimsTest {
     private static Set<String> compare(int seedCount) {
         var violated = new HashSet<String>();
         for (int i = 0; i < seedCount; i++) {
-            var network = List.of(Network.values()).get(i % Network.values().length);
+            var networks =
+                    List.copyOf(
+                            EnumSet.range(Network.UNORDERED_DUPLICATING, Network.ORDERED_LOSSY));
+            var network = networks.get(i % networks.size());
             var instance =
                     Model.of(Gossip.class)
                             .within(Map.of("seed", "" + Seeds.of(i)), Optional.of(network));

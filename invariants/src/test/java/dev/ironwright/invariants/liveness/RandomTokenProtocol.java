@@ -2,8 +2,10 @@ package dev.ironwright.invariants.liveness;
 
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.Eventually;
+import dev.ironwright.protocols.Network;
 
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -43,7 +45,9 @@ public final class RandomTokenProtocol implements Protocol<RandomTokenProtocol.B
             if (resends()) {
                 return oneIn(3, "ordered") ? Network.ORDERED_LOSSY : Network.UNORDERED_LOSSY;
             }
-            var all = Network.values();
+            var all =
+                    EnumSet.range(Network.UNORDERED_DUPLICATING, Network.ORDERED_LOSSY)
+                            .toArray(Network[]::new);
             return all[randomFor("network").nextInt(all.length)];
         }
     }

@@ -3,6 +3,7 @@ package dev.ironwright.protocols.model;
 import dev.ironwright.protocols.Capacity;
 import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Faults;
+import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.Specification;
@@ -42,10 +43,30 @@ record ModelValidator(Setup setup) {
                     "Choose another network, such as `.over(Network.ORDERED)`, or remove"
                             + " `.capacity(…)`.");
         }
+        checkNetworkFaults(model);
         model.actions().forEach(this::check);
         model.claims().forEach(this::check);
         model.assumptions().forEach(this::check);
         model.limits().forEach(this::check);
+    }
+
+    private void checkNetworkFaults(Model model) {
+        var faults = setup.faults();
+        if (setup.network() == Network.CONNECTIONS && faults.drops() + faults.duplicates() > 0) {
+            throw Mistake.malformed(
+                    model.type(),
+                    "connections do not drop or duplicate single packets, but the setup allows "
+                            + (faults.drops() > 0 ? "drops" : "duplicates"),
+                    "Use `.resets(…)`, which loses a suffix of a stream, or choose another"
+                            + " network, such as `.over(Network.ORDERED)`.");
+        }
+        if (setup.network() != Network.CONNECTIONS && faults.resets() > 0) {
+            throw Mistake.malformed(
+                    model.type(),
+                    "the setup allows resets, but the network %s has no connections"
+                            .formatted(setup.network().label()),
+                    "Use `.over(Network.CONNECTIONS)`, or remove `.resets(…)`.");
+        }
     }
 
     private void check(StepLimit stepConstraint) {

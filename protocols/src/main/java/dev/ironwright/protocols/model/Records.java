@@ -1,6 +1,7 @@
 package dev.ironwright.protocols.model;
 
 import dev.ironwright.protocols.Added;
+import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.internal.collect.ValueOrder;
 
 import org.jspecify.annotations.Nullable;
@@ -98,9 +99,13 @@ public final class Records {
     }
 
     /// Returns true for the empty value of an [Added] component, which stored formats omit.
+    /// The only one that is not a map is the budget of resets.
     public static boolean isOmitted(RecordComponent component, @Nullable Object value) {
-        return value instanceof Map<?, ?> map
-                && map.isEmpty()
-                && component.isAnnotationPresent(Added.class);
+        boolean isEmpty =
+                value instanceof Map<?, ?> map
+                        ? map.isEmpty()
+                        : component.getDeclaringRecord() == Environment.Budget.class
+                                && Integer.valueOf(0).equals(value);
+        return isEmpty && component.isAnnotationPresent(Added.class);
     }
 }

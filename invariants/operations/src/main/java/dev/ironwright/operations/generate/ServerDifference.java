@@ -51,7 +51,7 @@ enum ServerDifference {
     LOSS(
             """
             Network.UNORDERED Network.UNORDERED_LOSSY Network.ORDERED Network.ORDERED_LOSSY
-            Faults.drops
+            Network.CONNECTIONS Faults.drops Faults.resets
             """),
 
     /// A server's inbox lacks the packets that have not arrived.

@@ -53,6 +53,9 @@ final class InstanceAssumptions {
                     case UNORDERED_LOSSY -> "may be lost, delayed and reordered";
                     case ORDERED -> "between two hosts arrive once and in order";
                     case ORDERED_LOSSY -> "between two hosts may be lost, but are not reordered";
+                    case CONNECTIONS ->
+                            "between two hosts arrive in order, and a reset or a crash loses a"
+                                    + " suffix";
                 };
         var lines = new ArrayList<String>();
         lines.add("%s: packets %s.".formatted(setup.network().label(), delivery));
@@ -68,6 +71,7 @@ final class InstanceAssumptions {
                 .forEach(it -> budgets.put("Crashes of " + it.state().getSimpleName(), it.most()));
         budgets.put("Lost packets", faults.drops());
         budgets.put("Duplicated packets", faults.duplicates());
+        budgets.put("Connection resets", faults.resets());
         var kinds =
                 faults.kinds().stream()
                         .sorted()

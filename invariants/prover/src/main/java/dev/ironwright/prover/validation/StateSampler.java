@@ -127,7 +127,7 @@ final class StateSampler {
         var network =
                 switch (setup.network()) {
                     case ORDERED -> Network.UNORDERED;
-                    case ORDERED_LOSSY -> Network.UNORDERED_LOSSY;
+                    case ORDERED_LOSSY, CONNECTIONS -> Network.UNORDERED_LOSSY;
                     case UNORDERED, UNORDERED_LOSSY, UNORDERED_DUPLICATING -> setup.network();
                 };
         var assumptions =

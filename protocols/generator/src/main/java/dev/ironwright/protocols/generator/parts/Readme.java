@@ -294,6 +294,9 @@ public record Readme(
                     "may delay packets, but keeps them in order between two hosts and loses none";
             case ORDERED_LOSSY ->
                     "may lose and delay packets, but keeps them in order between two hosts";
+            case CONNECTIONS ->
+                    "keeps packets in order between two hosts, and loses a suffix if their"
+                            + " connection is reset";
         };
     }
 }
