@@ -51,6 +51,9 @@ class JavaSubsetTest {
                     for (int element : list) { if (element == wanted) return true; }
                     return false;
                 }
+                static boolean ascends(List<Integer> list) {
+                    return IntStream.range(0, list.size()).allMatch(j -> IntStream.range(0, j).allMatch(i -> list.get(i) < list.get(j)));
+                }
                 static int sizeAfterAdding(List<Integer> list) {
                     var copy = new ArrayList<>(list);
                     copy.add(0);
@@ -161,6 +164,25 @@ class JavaSubsetTest {
                 """);
     }
 
+    @Test
+    void filteredListKeepsItsOrder() {
+        assertResults(
+                "proved",
+                """
+                var l = filter(xs, x -> x > a); return l.isEmpty() || l.getFirst() > a && xs.contains(l.getLast());
+                xs.isEmpty() || xs.getFirst() <= a || xs.stream().filter(x -> x > a).findFirst().get().equals(xs.getFirst())
+                xs.isEmpty() || xs.getLast() <= a || filter(xs, x -> x > a).getLast().equals(xs.getLast())
+                b <= a || filter(append(xs, b), x -> x > a).getLast() == b
+                var l = filter(xs, x -> x > a); return (l.indexOf(b) >= 0) == (b > a && xs.contains(b));
+                !xs.stream().allMatch(x -> x > a) || filter(xs, x -> x > a).equals(xs)
+                var l = filter(xs, x -> x != a); return !ascends(xs) || ascends(l);
+                var l = filter(range(0, b), x -> x >= a); return a < 0 || l.size() < 3 || l.get(2) == a + 2;
+                var l = filter(HostId.all(Node.class, 9), h -> h.index() != a); return l.size() < 2 || l.get(0).index() < l.get(1).index();
+                var l = new ArrayList<Integer>(); for (int x : xs) { if (x > a) l.add(x + 1); } return l.isEmpty() || l.getLast() > a + 1;
+                only(List.<Figure>of(new Circle(b), new Square(a), new Square(b)), Square.class).getFirst().side() == a
+                """);
+    }
+
     /// These hold in every sampled state, so that only the solver can reject them.
     @Test
     void statementsThatFailOnlyForUnsampledValuesAreNotProved() {
@@ -176,6 +198,8 @@ class JavaSubsetTest {
                 Optional.of(a).filter(x -> x < 1000).get() == a
                 xs.stream().map(x -> 1 % (x + 1000)).toList().size() >= 0
                 !has(xs, 1000)
+                filter(xs, x -> x != 1000).equals(xs)
+                xs.isEmpty() || filter(append(xs, 0), x -> x != 1000).getFirst().equals(xs.getFirst())
                 plus(Set.copyOf(xs), 1000).size() > Set.copyOf(xs).size()
                 var s = new HashSet<>(xs); s.removeIf(x -> 1 % (x + 1000) > 1); return true;
                 var s = new HashSet<>(xs); s.removeAll(List.of(1000)); return s.containsAll(xs);
@@ -188,8 +212,8 @@ class JavaSubsetTest {
     void firstMatchInAPredicateIsRejectedForItsOrder() {
         assertResults(
                 "not supported: a value that depends on the order",
-                "xs.stream().allMatch(y -> xs.stream().filter(x -> x > y).findFirst().orElse(y) >="
-                        + " y)");
+                "xs.stream().allMatch(y -> Set.copyOf(xs).stream().filter(x -> x >"
+                        + " y).findFirst().orElse(y) >= y)");
     }
 
     /// Each is false for some bounds that no sample has, although the optional is always present.
@@ -198,8 +222,8 @@ class JavaSubsetTest {
         assertResults(
                 "not supported: a value that depends on the order",
                 """
-                xs.stream().allMatch(y -> xs.stream().filter(x -> x >= y).findFirst().orElse(0) != 555)
-                xs.stream().allMatch(y -> xs.stream().filter(x -> x >= y).findFirst().map(x -> x != 555).orElse(true))
+                xs.stream().allMatch(y -> Set.copyOf(xs).stream().filter(x -> x >= y).findFirst().orElse(0) != 555)
+                xs.stream().allMatch(y -> Set.copyOf(xs).stream().filter(x -> x >= y).findFirst().map(x -> x != 555).orElse(true))
                 """);
     }
 
@@ -225,7 +249,7 @@ class JavaSubsetTest {
                 a / b >= 0
                 ("n" + a).equals("n" + b)
                 List.copyOf(Set.copyOf(xs)).getFirst() > 0
-                for (int y : xs) { if (filter(xs, x -> x >= y).stream().findFirst().get() > y) return true; } return false;
+                for (int y : xs) { if (filter(Set.copyOf(xs), x -> x >= y).stream().findFirst().get() > y) return true; } return false;
                 new Square(a).hashCode() == a
                 """);
     }

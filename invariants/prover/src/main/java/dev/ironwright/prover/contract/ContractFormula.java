@@ -136,7 +136,7 @@ public record ContractFormula(Evaluator evaluator, Class<?> type) {
                     Failures.attempt(() ->
                                     Terms.and(
                                             elements.allMatch(this::isConstructible),
-                                            elements.isOrdered()
+                                            elements.isIndexed()
                                                     ? Terms.atMost(Terms.ZERO, elements.size())
                                                     : Terms.TRUE))
                             .result();

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.function.ObjIntConsumer;
 
@@ -276,7 +277,7 @@ final class Scope {
             case TIMES -> numbers.apply(operand(term, 0), operand(term, 1), (a, b) -> a * b);
             case FLOOR_DIV -> numbers.apply(operand(term, 0), operand(term, 1), Math::floorDiv);
             case FLOOR_MOD -> numbers.apply(operand(term, 0), operand(term, 1), Math::floorMod);
-            case SIZE, LEAST, SUM -> expansionOf(term);
+            case SIZE, LEAST, SUM, NTH -> expansionOf(term);
             default -> indicator(wire(term));
         };
     }
@@ -300,6 +301,30 @@ final class Scope {
     private Unary aggregate(Term term) {
         var elements = new LinkedHashMap<List<Unary>, List<Integer>>();
         collect(term.argument(0), Circuit.TRUE, elements);
+        return term.is(Operator.NTH) ? nthOf(elements, operand(term, 1)) : fold(term, elements);
+    }
+
+    private Unary nthOf(Map<List<Unary>, List<Integer>> elements, Unary rank) {
+        var members = new TreeMap<Long, List<Integer>>();
+        elements.forEach((tuple, conditions) -> {
+            for (long value : tuple.getLast().values()) {
+                int hasValue = numbers.equal(tuple.getLast(), numbers.constant(value));
+                members.computeIfAbsent(value, _ -> new ArrayList<>())
+                        .add(circuit.and(circuit.or(conditions), hasValue));
+            }
+        });
+        var result = numbers.constant(-1);
+        var smallerCount = numbers.constant(0);
+        for (var member : members.entrySet()) {
+            int isPresent = circuit.or(member.getValue());
+            int isNth = circuit.and(isPresent, numbers.equal(smallerCount, rank));
+            result = numbers.choose(isNth, numbers.constant(member.getKey()), result);
+            smallerCount = numbers.plus(smallerCount, indicator(isPresent));
+        }
+        return result;
+    }
+
+    private Unary fold(Term term, Map<List<Unary>, List<Integer>> elements) {
         var result = numbers.constant(term.is(Operator.LEAST) ? -1 : 0);
         var earlier = new LinkedHashMap<List<Unary>, Integer>();
         for (var element : elements.entrySet()) {

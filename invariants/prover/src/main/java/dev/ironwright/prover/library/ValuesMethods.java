@@ -40,22 +40,23 @@ final class ValuesMethods {
             case "range/2" ->
                     SymbolicCollection.range(
                             call.integer(0), Terms.plus(call.integer(1), Terms.ONE));
-            case "only/2" ->
-                    call.collection(0)
-                            .asList()
-                            .flatMap(Choices::casesOf)
-                            .filter(element ->
-                                    ModellingMethods.isInstance(
-                                            element, call.argument(1).payloadAs(Class.class)));
+            case "only/2" -> only(call.collection(0), call.argument(1).payloadAs(Class.class));
             case "put/3", "remove/2", "restrict/2", "mapOf/2" -> MapMethods.callStatic(call);
             case "subsets/1" -> subsets(call.collection(0));
             default -> throw call.unsupported();
         };
     }
 
+    private static Value only(SymbolicCollection elements, Class<?> type) {
+        return elements.asList()
+                .mapPartially(element ->
+                        Choices.casesOf(element)
+                                .filter(it -> ModellingMethods.isInstance(it, type)));
+    }
+
     /// The subsets have neither positions nor a count, because the list may repeat elements.
     private static Value subsets(SymbolicCollection list) {
-        if (!list.isOrdered()) {
+        if (!list.isIndexed()) {
             throw new UnsupportedConstructException(
                     "the subsets of a set or a filtered list",
                     "Take the subsets of a List, such as a range, and filter those.");

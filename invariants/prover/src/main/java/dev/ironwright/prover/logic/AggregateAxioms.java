@@ -152,6 +152,9 @@ public final class AggregateAxioms {
                                 Terms.equal(
                                         aggregate,
                                         Term.function(twin.name(), false, set.arguments()))));
+        aggregates
+                .nthFunctionOf(family)
+                .ifPresent(it -> axioms.addAll(new PositionAxioms(set, it).all()));
         if (family.operator() == Operator.SUM) {
             addSumAxioms(set);
             return;

@@ -1,5 +1,7 @@
 package dev.ironwright.prover.logic;
 
+import dev.ironwright.protocols.Values;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,9 +13,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Replaces the aggregates `size`, `least` and `sum` by uninterpreted functions, about which
+/// Replaces the aggregates `size`, `least`, `sum` and `nth` by uninterpreted functions, about which
 /// [AggregateAxioms] states facts.
 public final class Aggregates {
+    private static final String NTH_PREFIX = "nth!";
 
     /// The sets that one expression describes, for all values of its parameters.
     ///
@@ -69,6 +72,7 @@ public final class Aggregates {
 
     private final Map<FamilyKey, Family> familiesByKey = new HashMap<>();
     private final Map<String, Family> familiesByName = new HashMap<>();
+    private final Map<String, Family> familiesByNthFunction = new HashMap<>();
     private final Set<String> kindsComparedWithConstants = new HashSet<>();
 
     /// Returns true if the formula contains an aggregate.
@@ -77,7 +81,10 @@ public final class Aggregates {
     }
 
     private static boolean isAggregate(Term term) {
-        return term.is(Operator.SIZE) || term.is(Operator.LEAST) || term.is(Operator.SUM);
+        return term.is(Operator.SIZE)
+                || term.is(Operator.LEAST)
+                || term.is(Operator.SUM)
+                || term.is(Operator.NTH);
     }
 
     /// Returns the formula with functions in place of its aggregates.
@@ -122,6 +129,9 @@ public final class Aggregates {
 
     /// Makes a parameter of each maximal subterm that does not depend on the counted element.
     private Term toFunction(Term aggregate, boolean isGoal) {
+        if (aggregate.is(Operator.NTH)) {
+            return toNthFunction(aggregate);
+        }
         var parametersByArgument = new LinkedHashMap<Term, Term>();
         var body =
                 Rewriter.replace(
@@ -156,6 +166,26 @@ public final class Aggregates {
                                         isGoal));
         familiesByName.put(family.name, family);
         return Term.function(family.name, false, List.copyOf(parametersByArgument.keySet()));
+    }
+
+    /// The function belongs to the family of the set's size, and has the rank as a further
+    /// argument. The goal shares it with the premises, because it is compared with no other set.
+    private Term toNthFunction(Term nth) {
+        var size = toFunction(Term.apply(Operator.SIZE, false, List.of(nth.argument(0))), false);
+        var family = familyOf(size).orElseThrow();
+        familiesByNthFunction.put(NTH_PREFIX + family.name, family);
+        return Term.function(
+                NTH_PREFIX + family.name, false, Values.append(size.arguments(), nth.argument(1)));
+    }
+
+    /// Returns the function that lists the sets of a family, if a formula has needed one.
+    Optional<String> nthFunctionOf(Family family) {
+        return Optional.of(NTH_PREFIX + family.name).filter(familiesByNthFunction::containsKey);
+    }
+
+    /// Returns the family whose sets an application lists.
+    Optional<Family> familyListedBy(Term term) {
+        return Optional.ofNullable(familiesByNthFunction.get(term.name()));
     }
 
     /// Classifies the tuples of a body. Only sets of the same kind are compared.
@@ -241,6 +271,7 @@ public final class Aggregates {
     private void collectFamilies(Term formula, Set<Family> usedFamilies) {
         formula.forEachSubterm(term ->
                 familyOf(term)
+                        .or(() -> familyListedBy(term))
                         .filter(usedFamilies::add)
                         .ifPresent(family -> collectFamilies(family.body, usedFamilies)));
     }

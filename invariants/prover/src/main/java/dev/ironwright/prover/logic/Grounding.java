@@ -167,7 +167,7 @@ public final class Grounding {
             case TRUE, FALSE, NUMBER -> term;
             case VARIABLE -> Objects.requireNonNull(values.get(term.value()));
             case FUNCTION -> apply(term.withArguments(expandArguments(term, values)));
-            case EXISTS, SIZE, LEAST, SUM -> {
+            case EXISTS, SIZE, LEAST, SUM, NTH -> {
                 var occurrence =
                         new Occurrence(
                                 term,
@@ -270,6 +270,9 @@ public final class Grounding {
         }
         var elements = new ArrayList<Element>();
         collect(term.argument(0), values, Terms.TRUE, elements);
+        if (term.is(Operator.NTH)) {
+            return nthOf(elements, named(expand(term.argument(1), values)));
+        }
         return term.is(Operator.LEAST)
                 ? leastOf(elements)
                 : sumOf(elements, term.is(Operator.SUM) ? List::getLast : _ -> Terms.ONE);
@@ -349,6 +352,18 @@ public final class Grounding {
                             Terms.conditional(isNew, summand.apply(element.tuple), Terms.ZERO));
         }
         return sum;
+    }
+
+    private Term nthOf(List<Element> elements, Term rank) {
+        var result = Term.number(-1);
+        for (var element : elements) {
+            var value = element.tuple.getLast();
+            var smallerCount =
+                    sumOf(elements, it -> Terms.indicator(Terms.less(it.getLast(), value)));
+            var isNth = Terms.and(element.condition, Terms.equal(smallerCount, rank));
+            result = named(Terms.conditional(isNth, value, result));
+        }
+        return result;
     }
 
     private Term leastOf(List<Element> elements) {

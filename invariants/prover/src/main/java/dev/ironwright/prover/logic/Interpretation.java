@@ -124,6 +124,7 @@ public final class Interpretation {
             case FLOOR_DIV -> Math.floorDiv(operand(term, 0), operand(term, 1));
             case FLOOR_MOD -> Math.floorMod(operand(term, 0), operand(term, 1));
             case SIZE, LEAST, SUM -> evaluateAggregate(term.operator(), term.argument(0));
+            case NTH -> nthOf(term.argument(0), operand(term, 1));
             default -> evaluateFormula(term) ? 1 : 0;
         };
     }
@@ -184,6 +185,13 @@ public final class Interpretation {
         if (computedFunction != null) {
             return computedFunction.applyAsLong(arguments);
         }
+        var listed = aggregates.familyListedBy(application).orElse(null);
+        if (listed != null) {
+            return with(
+                    listed.parameters(),
+                    arguments,
+                    () -> nthOf(listed.body(), arguments.getLast()));
+        }
         var table = tableOf(application.name());
         var family = aggregates.familyOf(application).orElse(null);
         if (family != null && !table.containsKey(arguments)) {
@@ -204,6 +212,11 @@ public final class Interpretation {
         return operator == Operator.SIZE
                 ? tuples.size()
                 : tuples.stream().mapToLong(List::getFirst).min().orElse(-1);
+    }
+
+    private long nthOf(Term body, long rank) {
+        var members = tuplesOf(body).stream().mapToLong(List::getLast).sorted().toArray();
+        return 0 <= rank && rank < members.length ? members[(int) rank] : -1;
     }
 
     private void collectTuples(Term body, Set<List<Long>> tuples) {

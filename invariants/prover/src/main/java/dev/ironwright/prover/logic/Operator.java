@@ -39,6 +39,9 @@ public enum Operator {
     LEAST("least"),
     /// `(sum body)` adds up the last values of the distinct tuples that the body yields.
     SUM("sum"),
+    /// `(nth body rank)` is the integer that exceeds exactly `rank` others, or -1 if there is none.
+    /// The integers are the last values of the body's tuples, which must agree in all other values.
+    NTH("nth"),
     /// Contributes its arguments, as a tuple, to the enclosing aggregate.
     YIELD("yield");
 

@@ -81,6 +81,7 @@ public final class Rewriter {
             case BELOW -> Terms.below(arguments.get(0), arguments.get(1));
             case SIZE -> Terms.size(arguments.get(0));
             case SUM -> Terms.sum(arguments.get(0));
+            case NTH -> Terms.nth(arguments.get(0), arguments.get(1));
             case LEAST -> Terms.least(arguments.get(0));
             default -> term.withArguments(arguments);
         };

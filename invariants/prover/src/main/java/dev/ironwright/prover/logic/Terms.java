@@ -247,6 +247,13 @@ public final class Terms {
         return body.isFalse() ? Term.number(-1) : Term.apply(Operator.LEAST, false, List.of(body));
     }
 
+    /// Returns the integer that exceeds exactly `rank` others; see [Operator#NTH].
+    public static Term nth(Term body, Term rank) {
+        return body.isFalse()
+                ? Term.number(-1)
+                : Term.apply(Operator.NTH, false, List.of(body, rank));
+    }
+
     /// Returns the sum of the last values of the distinct tuples that the body yields.
     public static Term sum(Term body) {
         return body.isFalse() ? ZERO : Term.apply(Operator.SUM, false, List.of(body));

@@ -194,6 +194,10 @@ record Accumulator(Element variable, Updates.Operation operation, Value initialV
             return initialElements.concat(
                     elements.map(it -> addedElements.apply(it).elementAt(Terms.ZERO)));
         }
+        if (loop.order() != Loop.Order.DESCENDING
+                && sizes.stream().allMatch(it -> Terms.less(Terms.ONE, it).isFalse())) {
+            return initialElements.concat(elements.mapPartially(addedElements));
+        }
         if (!size.isNumber() || size.value() == 0 || !elements.isOrdered()) {
             return initialElements.concat(elements.flatMap(addedElements));
         }

@@ -115,7 +115,10 @@ record Calls(SourceIndex sources, Evaluator evaluator, Expressions expressions) 
     }
 
     private static Value firstOf(SymbolicCollection stream, ExecutableElement method) {
-        var isPresent = Terms.less(Terms.ZERO, stream.size());
+        var isPresent =
+                stream.isIndexed()
+                        ? Terms.less(Terms.ZERO, stream.size())
+                        : Terms.not(stream.isEmpty());
         var first =
                 Failures.guarded(isPresent, Marker.UNDEFINED, () -> stream.elementAt(Terms.ZERO));
         boolean isLong = SourceIndex.ownerOf(method).getSimpleName().contentEquals("LongStream");

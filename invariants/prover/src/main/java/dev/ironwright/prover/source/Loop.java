@@ -3,6 +3,7 @@ package dev.ironwright.prover.source;
 import com.sun.source.tree.Tree;
 
 import dev.ironwright.prover.library.Extremes;
+import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.value.SymbolicCollection;
 import dev.ironwright.prover.value.UnsupportedConstructException;
 import dev.ironwright.prover.value.Value;
@@ -52,9 +53,11 @@ record Loop(
         }
         if (!elements.isOrdered()) {
             throw new UnsupportedConstructException(
-                    "a loop whose result depends on the order of a set, a filtered list or the"
-                            + " network",
+                    "a loop whose result depends on the order of a set, a map or the network",
                     InvariantLoop.REMEDY);
+        }
+        if (!elements.isIndexed()) {
+            return elements.select(condition, Terms.ZERO);
         }
         var matchingIndices =
                 SymbolicCollection.indices(elements.size())

@@ -45,7 +45,7 @@ record Loops(SourceIndex sources, Statements statements) {
                         ? MAX_UNROLLED_ELEMENTS
                         : MAX_UNROLLED_COUNTER_VALUES;
         if (Translation.mayUseOrder(loop.tree())
-                && elements.isOrdered()
+                && elements.isIndexed()
                 && elements.size().isNumber()
                 && elements.size().value() <= maxIterations) {
             var values =

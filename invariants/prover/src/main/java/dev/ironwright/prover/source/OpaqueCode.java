@@ -285,7 +285,12 @@ public final class OpaqueCode {
                     List.of(choice.ifTrue(), choice.ifFalse()).forEach(OpaqueCode::requireData);
             case SymbolicMap map ->
                     List.of(map.keys(), map.values().toSet()).forEach(OpaqueCode::requireData);
-            case SymbolicCollection elements when elements.isSet() || elements.isOrdered() ->
+            // The proof of a contract inlines the call instead, which spares it the positions.
+            case SymbolicCollection elements
+                    when elements.isSet()
+                            || (Translation.unfolds()
+                                    ? elements.isIndexed()
+                                    : elements.isOrdered()) ->
                     Failures.attempt(() -> {
                         elements.forEachSymbolicElement(OpaqueCode::requireData);
                         return elements;

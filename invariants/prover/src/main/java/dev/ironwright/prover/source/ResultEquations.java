@@ -47,7 +47,7 @@ record ResultEquations(OpaqueValues values, boolean withSizes) {
                                     .toList());
             case SymbolicMap map when unknown instanceof SymbolicMap it ->
                     Terms.and(Equality.of(it, map), sameSize(it.keys(), map.keys()));
-            case SymbolicCollection all when !all.isOrdered() ->
+            case SymbolicCollection all when !all.isIndexed() ->
                     Terms.and(
                             all.allMatch(unknown.elements()::contains),
                             unknown.elements().allMatch(all::contains),

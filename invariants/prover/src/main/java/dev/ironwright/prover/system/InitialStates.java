@@ -123,7 +123,7 @@ record InitialStates(Layout layout, MessageClasses messageClasses) {
                                             default -> SymbolicCollection.EMPTY;
                                         })
                         .elements();
-        if (!moves.isOrdered()) {
+        if (!moves.isIndexed()) {
             throw new UnsupportedConstructException(
                     "a host initializer that chooses from a set or a filtered list",
                     "Map a List, such as a range, to the moves.");

@@ -313,8 +313,10 @@ public final class SymbolicClaim implements Property {
 
     /// A witness must be present, and every one that could be returned must be accepted.
     private Term hasAcceptedWitness(Value instance, SymbolicCollection candidates) {
+        // Which match comes first rarely matters for a witness, and is costly to state.
+        var unordered = candidates.withUnorderedParts();
         return Choices.alternativesOf(
-                        evaluator.call(instance, Witnessed.class, "witness", candidates))
+                        evaluator.call(instance, Witnessed.class, "witness", unordered))
                 .allMatch(result -> {
                     var witness = (Value.OptionalValue) result;
                     return Failures.and(

@@ -139,7 +139,7 @@ public record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout, 
         }
         var element = parameter.element(elementClass, roleNames());
         var elements = method.map(this::resultOf).orElseGet(() -> ofType(element, elementClass));
-        if (!elements.isOrdered()) {
+        if (!elements.isIndexed()) {
             throw new UnsupportedConstructException(
                     "the subsets of a set or a filtered list",
                     "Let the bounds return the elements as a List, such as a range.");

@@ -98,14 +98,14 @@ final class Counting {
 
     /// Adds up integers: by position if that is known, and otherwise each copy of each value.
     static Term sum(SymbolicCollection numbers) {
-        if (numbers.isOrdered()
+        if (numbers.isIndexed()
                 && numbers.size().isNumber()
                 && numbers.size().value() <= MAX_UNROLLED_TERMS) {
             return LongStream.range(0, numbers.size().value())
                     .mapToObj(i -> numbers.elementAt(Term.number(i)).term())
                     .reduce(Terms.ZERO, Terms::plus);
         }
-        if (numbers.isOrdered()) {
+        if (numbers.isIndexed()) {
             return Terms.sum(
                     SymbolicCollection.indices(numbers.size())
                             .anyMatch(it ->

@@ -51,7 +51,7 @@ public final class Permutations {
                         fits,
                         Terms.and(
                                 Terms.equal(list.size(), elements.size()),
-                                comparison.isPresent() && elements.isOrdered()
+                                comparison.isPresent() && elements.isIndexed()
                                         ? ranksOf(list, elements, compare)
                                         : Terms.TRUE)));
         chosen.define(

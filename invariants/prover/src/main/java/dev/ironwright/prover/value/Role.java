@@ -20,11 +20,11 @@ public record Role(Class<?> stateClass, Term size, Value initializer) {
         return Value.composite(HostId.class, Value.constant(nameOf(stateClass)), Value.of(index));
     }
 
-    /// Returns the ids that have these distinct indices.
+    /// Returns the ids that have these ascending indices.
     public static SymbolicCollection hostIds(Class<?> stateClass, SymbolicCollection indices) {
         var ids = indices.map(index -> hostId(stateClass, index.term()));
         // Both counts are equal. The facts about a sorted list count positions.
-        return Translation.unfolds() ? ids : ids.countedByValue();
+        return Translation.unfolds() ? ids : ids.countedByValue(it -> hostId(stateClass, it));
     }
 
     /// Returns the index in a host id.

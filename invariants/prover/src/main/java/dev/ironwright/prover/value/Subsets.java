@@ -28,7 +28,7 @@ public final class Subsets {
 
     /// Returns the subsets of a list of known order. Equal elements cause repeated subsets.
     public static SymbolicCollection of(SymbolicCollection list) {
-        assert list.isOrdered();
+        assert list.isIndexed();
         return SymbolicCollection.indices(Term.function(COUNT, false, List.of(list.size())))
                 .map(bits -> select(list, bits.term()));
     }

@@ -14,7 +14,8 @@ import java.util.function.UnaryOperator;
 /// A finite set, list or stream of unknown size, defined by the queries that it answers: whether
 /// an element satisfies a condition, how many do, and, if its order is known, which is at an index.
 ///
-/// Derived collections compose these queries, so their elements are evaluated lazily.
+/// Derived collections compose these queries, so their elements are evaluated lazily. The order of
+/// a filtered list therefore appears only in the formulas of code that reads a position.
 public final class SymbolicCollection implements Value {
 
     /// A symbolic predicate on elements.
@@ -29,6 +30,12 @@ public final class SymbolicCollection implements Value {
         Term evaluate(Condition condition);
     }
 
+    /// Gives the element that follows exactly `rank` others, among those that satisfy a condition.
+    @FunctionalInterface
+    public interface Selector {
+        Value select(Condition condition, Term rank);
+    }
+
     /// Recognized by identity, because the size of a collection is often known without counting.
     private static final Condition ALWAYS = _ -> Terms.TRUE;
 
@@ -38,16 +45,23 @@ public final class SymbolicCollection implements Value {
     private final Query matchQuery;
     private final Query countQuery;
     private final @Nullable Function<Term, Value> elementAtIndex;
+    private final @Nullable Selector selector;
 
     private SymbolicCollection(
             boolean isSet,
             Query matchQuery,
             Query countQuery,
-            @Nullable Function<Term, Value> elementAtIndex) {
+            @Nullable Function<Term, Value> elementAtIndex,
+            @Nullable Selector selector) {
         this.isSet = isSet;
         this.matchQuery = matchQuery;
         this.countQuery = countQuery;
         this.elementAtIndex = elementAtIndex;
+        this.selector = selector;
+    }
+
+    private SymbolicCollection(boolean isSet, Query matchQuery, Query countQuery) {
+        this(isSet, matchQuery, countQuery, null, null);
     }
 
     public static SymbolicCollection of(Value element) {
@@ -74,7 +88,22 @@ public final class SymbolicCollection implements Value {
                                         element);
                     }
                     return elements.isEmpty() ? Failures.missingElement() : element;
-                });
+                },
+                (condition, rank) -> selectFrom(elements, condition, rank));
+    }
+
+    private static Value selectFrom(List<Value> elements, Condition condition, Term rank) {
+        Value selected = Marker.UNDEFINED;
+        var earlierCount = Terms.ZERO;
+        for (var element : elements) {
+            var isMatch = condition.test(element);
+            if (!isMatch.isFalse()) {
+                var isSelected = Terms.and(isMatch, Terms.equal(rank, earlierCount));
+                selected = Choices.merge(isSelected, element, selected);
+                earlierCount = Terms.plus(earlierCount, Terms.indicator(isMatch));
+            }
+        }
+        return selected == Marker.UNDEFINED ? Failures.missingElement() : selected;
     }
 
     /// Returns the integers from 0 to `length`, exclusive. The length must not be negative.
@@ -99,7 +128,14 @@ public final class SymbolicCollection implements Value {
                 false,
                 indexSet.matchQuery,
                 condition -> condition.equals(ALWAYS) ? length : indexSet.count(condition),
-                Value::of);
+                Value::of,
+                (condition, rank) -> Value.of(indexSet.nthInteger(condition, rank)));
+    }
+
+    /// Selects from these integers in ascending order. The least one needs no count.
+    private Term nthInteger(Condition condition, Term rank) {
+        var tuples = Counting.tuplesOf(matchQuery, condition);
+        return rank.equals(Terms.ZERO) ? Terms.least(tuples) : Terms.nth(tuples, rank);
     }
 
     /// Returns the integers from `start` to `end`, exclusive.
@@ -118,12 +154,12 @@ public final class SymbolicCollection implements Value {
     /// Returns the set of the elements that a query tests.
     public static SymbolicCollection setOf(Query matchQuery) {
         return new SymbolicCollection(
-                true, matchQuery, condition -> Counting.distinctCount(matchQuery, condition), null);
+                true, matchQuery, condition -> Counting.distinctCount(matchQuery, condition));
     }
 
     /// Returns a list of unknown order.
     public static SymbolicCollection unorderedListOf(Query matchQuery, Query countQuery) {
-        return new SymbolicCollection(false, matchQuery, countQuery, null);
+        return new SymbolicCollection(false, matchQuery, countQuery);
     }
 
     /// Returns `condition ? first : second`, for two sets or two lists.
@@ -141,12 +177,19 @@ public final class SymbolicCollection implements Value {
                                         () -> Value.of(first.count(test)),
                                         () -> Value.of(second.count(test)))
                                 .term(),
-                first.isOrdered() && second.isOrdered()
+                first.isIndexed() && second.isIndexed()
                         ? index ->
                                 Choices.branch(
                                         condition,
                                         () -> first.elementAt(index),
                                         () -> second.elementAt(index))
+                        : null,
+                first.selector != null && second.selector != null
+                        ? (test, rank) ->
+                                Choices.branch(
+                                        condition,
+                                        () -> first.select(test, rank),
+                                        () -> second.select(test, rank))
                         : null);
     }
 
@@ -166,6 +209,12 @@ public final class SymbolicCollection implements Value {
 
     /// Returns true if the order of the elements is known.
     public boolean isOrdered() {
+        return isIndexed() || selector != null;
+    }
+
+    /// Returns true if finding the element at an index needs no counting, as it does in a filtered
+    /// list. Code that can do without positions should use them only then.
+    public boolean isIndexed() {
         return elementAtIndex != null;
     }
 
@@ -215,27 +264,47 @@ public final class SymbolicCollection implements Value {
 
     /// Returns the element at an index, and records a failure if there is none.
     public Value get(Term index) {
-        requireOrder();
+        if (!isOrdered()) {
+            throw unknownOrder();
+        }
         Failures.failIf(Terms.not(Terms.below(index, size())));
         return elementAt(index);
     }
 
     /// Returns the element at an index that is known to be valid.
     public Value elementAt(Term index) {
-        return requireOrder().apply(index);
+        return select(ALWAYS, index);
     }
 
-    private Function<Term, Value> requireOrder() {
-        if (elementAtIndex == null) {
-            throw new UnsupportedConstructException(
-                    "the order of a set, a filtered list or the network",
-                    "Use a Set, or use anyMatch or allMatch instead of positions.");
+    /// Returns the element that follows exactly `rank` others, among those that satisfy a
+    /// condition. There must be one, and the caller must have [#evaluated] the elements.
+    public Value select(Condition condition, Term rank) {
+        if (elementAtIndex != null && condition.equals(ALWAYS)) {
+            return elementAtIndex.apply(rank);
         }
-        return elementAtIndex;
+        var order = selector;
+        if (order == null) {
+            throw unknownOrder();
+        }
+        return Failures.alreadyRecorded(() -> order.select(condition, rank));
+    }
+
+    private static UnsupportedConstructException unknownOrder() {
+        return new UnsupportedConstructException(
+                "the order of a set, a map, the network or the results of flatMap",
+                "Sort the elements with stream().sorted(), keep them in a Set, or use anyMatch or"
+                        + " allMatch instead of positions.");
     }
 
     public SymbolicCollection asList() {
-        return isSet ? new SymbolicCollection(false, matchQuery, countQuery, elementAtIndex) : this;
+        return isSet
+                ? new SymbolicCollection(false, matchQuery, countQuery, elementAtIndex, selector)
+                : this;
+    }
+
+    /// Returns the same list, of which a filtered part has an unknown order.
+    public SymbolicCollection withUnorderedParts() {
+        return new SymbolicCollection(isSet, matchQuery, countQuery, elementAtIndex, null);
     }
 
     /// Tells the solver a lower limit of the size, which must be true.
@@ -246,17 +315,17 @@ public final class SymbolicCollection implements Value {
                                 ? Terms.conditional(
                                         Terms.less(size(), limit.get()), limit.get(), size())
                                 : count(condition);
-        return new SymbolicCollection(isSet, matchQuery, count, elementAtIndex);
+        return new SymbolicCollection(isSet, matchQuery, count, elementAtIndex, selector);
     }
 
     /// Returns another object with the same meaning.
     public SymbolicCollection copy() {
-        return new SymbolicCollection(isSet, matchQuery, countQuery, elementAtIndex);
+        return new SymbolicCollection(isSet, matchQuery, countQuery, elementAtIndex, selector);
     }
 
     /// Returns the set of the elements, which must be distinct.
     public SymbolicCollection asDistinctSet() {
-        return new SymbolicCollection(true, matchQuery, countQuery, null);
+        return new SymbolicCollection(true, matchQuery, countQuery);
     }
 
     /// Returns the set of the elements. For a list, its size is that of the list exactly if no two
@@ -266,7 +335,7 @@ public final class SymbolicCollection implements Value {
             return this;
         }
         var plainSet = setOf(matchQuery);
-        return !isOrdered()
+        return !isIndexed()
                 ? plainSet
                 : new SymbolicCollection(
                         true,
@@ -292,30 +361,43 @@ public final class SymbolicCollection implements Value {
                                             distinctCount,
                                             Terms.minus(size(), Terms.ONE));
                             return Terms.conditional(hasDuplicates, smallerCount, size());
-                        },
-                        null);
+                        });
     }
 
-    /// Returns the same elements, which must be distinct, counted as values instead of positions.
-    SymbolicCollection countedByValue() {
+    /// Returns the same elements, counted as values instead of positions. They must differ only in
+    /// their last scalar, which must ascend.
+    ///
+    /// @param elementEndingWith gives the element that has this last scalar
+    SymbolicCollection countedByValue(Function<Term, Value> elementEndingWith) {
         return new SymbolicCollection(
                 isSet,
                 matchQuery,
                 condition -> condition.equals(ALWAYS) ? size() : setOf(matchQuery).count(condition),
-                elementAtIndex);
+                elementAtIndex,
+                // The solver relates a rank only to the count of the same tuples.
+                (condition, rank) ->
+                        rank.equals(Terms.ZERO)
+                                ? select(condition, rank)
+                                : elementEndingWith.apply(
+                                        Terms.nth(Counting.tuplesOf(matchQuery, condition), rank)));
     }
 
     /// Returns the list of the results of a function.
     public SymbolicCollection map(UnaryOperator<Value> function) {
+        UnaryOperator<Condition> ofResult =
+                condition ->
+                        condition.equals(ALWAYS)
+                                ? ALWAYS
+                                : element -> condition.test(function.apply(element));
         return new SymbolicCollection(
                 false,
                 condition -> anyMatch(element -> condition.test(function.apply(element))),
-                condition ->
-                        count(
-                                condition.equals(ALWAYS)
-                                        ? ALWAYS
-                                        : element -> condition.test(function.apply(element))),
-                isOrdered() ? index -> function.apply(elementAt(index)) : null);
+                condition -> count(ofResult.apply(condition)),
+                isIndexed() ? index -> function.apply(elementAt(index)) : null,
+                selector == null
+                        ? null
+                        : (condition, rank) ->
+                                function.apply(select(ofResult.apply(condition), rank)));
     }
 
     public SymbolicCollection filter(Condition isRetained) {
@@ -328,7 +410,10 @@ public final class SymbolicCollection implements Value {
                 isSet,
                 condition -> anyMatch(restricted.apply(condition)),
                 condition -> count(restricted.apply(condition)),
-                null);
+                null,
+                selector == null
+                        ? null
+                        : (condition, rank) -> select(restricted.apply(condition), rank));
     }
 
     public SymbolicCollection flatMap(Function<Value, SymbolicCollection> function) {
@@ -338,19 +423,46 @@ public final class SymbolicCollection implements Value {
                         Counting.sum(this, element -> function.apply(element).count(condition)));
     }
 
+    /// Like [#flatMap], but keeps the order. Each result must be a list of at most one element.
+    public SymbolicCollection mapPartially(Function<Value, SymbolicCollection> function) {
+        var results = flatMap(function);
+        Selector order =
+                (condition, rank) -> {
+                    Condition hasMatch =
+                            it -> Terms.less(Terms.ZERO, function.apply(it).count(condition));
+                    return function.apply(select(hasMatch, rank)).elementAt(Terms.ZERO);
+                };
+        return selector == null
+                ? results
+                : new SymbolicCollection(
+                        false, results.matchQuery, results.countQuery, null, order);
+    }
+
     /// Returns the list of these elements, followed by those of `suffix`.
     public SymbolicCollection concat(SymbolicCollection suffix) {
         return new SymbolicCollection(
                 false,
                 condition -> Terms.or(anyMatch(condition), suffix.anyMatch(condition)),
                 condition -> Terms.plus(count(condition), suffix.count(condition)),
-                isOrdered() && suffix.isOrdered()
+                isIndexed() && suffix.isIndexed()
                         ? index ->
                                 Choices.branch(
                                         Terms.less(index, size()),
                                         () -> elementAt(index),
                                         () -> suffix.elementAt(Terms.minus(index, size())))
+                        : null,
+                selector != null && suffix.selector != null
+                        ? (condition, rank) -> selectWithSuffix(suffix, condition, rank)
                         : null);
+    }
+
+    private Value selectWithSuffix(SymbolicCollection suffix, Condition condition, Term rank) {
+        boolean isFirst = rank.equals(Terms.ZERO);
+        var ownCount = isFirst ? Terms.ZERO : count(condition);
+        return Choices.branch(
+                isFirst ? anyMatch(condition) : Terms.less(rank, ownCount),
+                () -> select(condition, rank),
+                () -> suffix.select(condition, Terms.minus(rank, ownCount)));
     }
 
     /// Adds an element to a set, or to the end of a list.
@@ -360,7 +472,7 @@ public final class SymbolicCollection implements Value {
             return appended;
         }
         var distinct = concat(of(element).filter(it -> Terms.not(contains(it))));
-        return new SymbolicCollection(true, appended.matchQuery, distinct.countQuery, null);
+        return new SymbolicCollection(true, appended.matchQuery, distinct.countQuery);
     }
 
     /// Removes an element from a set.
@@ -378,8 +490,7 @@ public final class SymbolicCollection implements Value {
                                 Terms.indicator(
                                         Failures.and(
                                                 contains(removedElement),
-                                                () -> condition.test(removedElement)))),
-                null);
+                                                () -> condition.test(removedElement)))));
     }
 
     /// Returns the list with a different element at an index, and records a failure if there is

@@ -1,10 +1,12 @@
 package dev.ironwright.prover.logic;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.protocols.Values;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -22,6 +24,26 @@ class AggregateAxiomsTest {
                 List.of(index),
                 Terms.below(index, Term.number(limit)),
                 Terms.and(condition.apply(index), Terms.yieldTuple(List.of(Terms.ZERO, index))));
+    }
+
+    /// The ranks are sampled, so each set is evaluated with several of them.
+    @Test
+    void axiomsAboutPositionsAreTrue() {
+        var aggregates = new Aggregates();
+        var members = hostsWhere(6, it -> Term.function("a", true, List.of(it)));
+        var second = aggregates.eliminate(Terms.nth(members, Terms.ONE), false);
+        var axioms =
+                AggregateAxioms.of(
+                        aggregates, List.of(second), List.of(), AggregateAxioms.Selection.ALL);
+        for (long bits = 0; bits < 1 << 6; bits++) {
+            long mask = bits;
+            var set =
+                    new Interpretation(
+                            aggregates, Map.of(), (_, it) -> (mask >> it.getFirst()) & 1);
+            long rest = bits & (bits - 1);
+            assertEquals(rest == 0 ? -1 : Long.numberOfTrailingZeros(rest), set.evaluate(second));
+            axioms.forEach(axiom -> assertTrue(set.satisfies(axiom), () -> mask + ": " + axiom));
+        }
     }
 
     @ParameterizedTest
