@@ -15,11 +15,11 @@ import java.util.Set;
 /// A transition between two states.
 public sealed interface Step {
 
-    /// True for a crash, a partition, and the loss or duplication of a packet. A fault need not
+    /// True for a crash, a partition, a reset, and the loss or duplication of a packet. A fault need not
     /// happen, so a state in which only faults are possible makes no progress.
     default boolean isFault() {
         return switch (this) {
-            case Drop _, Duplicate _, Crash _, Partition _ -> true;
+            case Drop _, Duplicate _, Crash _, Partition _, Reset _ -> true;
             case Taken _, Shared _, Restart _, Heal _, Tick _ -> false;
         };
     }
@@ -52,6 +52,7 @@ public sealed interface Step {
                 case Restart(var host) -> host + " restarts";
                 case Partition(var groups) -> "a partition: " + Partition.describe(groups);
                 case Heal _ -> "the partition heals";
+                case Reset(var one, var other) -> Reset.describe(one, other);
                 case Tick(var host) -> "the clock of " + host + " ticks";
             };
         }
@@ -103,6 +104,24 @@ public sealed interface Step {
             return sides.size() == 1
                     ? "the other hosts cannot reach " + sides.getFirst()
                     : String.join(" and ", sides) + " cannot reach each other";
+        }
+    }
+
+    /// A step that resets the connection between two hosts, which are in ascending order. It loses
+    /// no packet itself, but a [Drop] can then lose the last packet before the reset.
+    record Reset(HostId one, HostId other) implements Environmental {
+
+        public Reset {
+            if (one.compareTo(other) > 0) {
+                var first = other;
+                other = one;
+                one = first;
+            }
+        }
+
+        /// Describes a reset, given the hosts or their names.
+        public static String describe(Object one, Object other) {
+            return "the connection between %s and %s is reset".formatted(one, other);
         }
     }
 

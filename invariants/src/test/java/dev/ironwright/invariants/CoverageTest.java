@@ -12,6 +12,7 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.fixtures.Agreement;
@@ -28,7 +29,6 @@ import dev.ironwright.protocols.model.Model;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -52,14 +52,14 @@ class CoverageTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void actionCoverageMatchesDirectCount(Network network) {
         long explored = countCompared(Sweeps.anchoredRange(0, 20), network);
         assertTrue(explored >= 4, () -> "too few were explored whole: " + explored);
     }
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void actionCoverageMatchesDirectCountOnSelectedSeeds(Network network) {
         assertEquals(2, countCompared(QuickSeeds.finiteProtocols(network), network));
     }

@@ -11,6 +11,7 @@ import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.fixtures.Sweeps;
@@ -21,7 +22,6 @@ import dev.ironwright.protocols.model.Model;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.HashSet;
 import java.util.List;
@@ -39,7 +39,7 @@ class DisabledReasonTest {
     private record Candidate(Optional<HostId> host, Action<?> action, Optional<Packet<?>> packet) {}
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void everyActionIsEnabledOrHasDisabledReason(Network network) {
         Sweeps.forEach(
                 Sweeps.range(0, 40), seed -> walk(RandomProtocols.instance(seed, network), seed));

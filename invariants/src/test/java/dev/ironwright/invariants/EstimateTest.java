@@ -11,6 +11,7 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.fixtures.QuickSeeds;
@@ -22,7 +23,6 @@ import dev.ironwright.protocols.model.Model;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -132,14 +132,14 @@ class EstimateTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void estimatedEffectOfPacketsOnStateCountMatchesExactCount(Network network) {
         long compared = countCompared(Sweeps.anchoredRange(0, 20), network);
         assertTrue(compared > 3, () -> "too few were explored whole: " + compared);
     }
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void estimatedEffectOfPacketsOnStateCountIsExactOnSelectedSeeds(Network network) {
         assertEquals(2, countCompared(QuickSeeds.finiteProtocols(network), network));
     }

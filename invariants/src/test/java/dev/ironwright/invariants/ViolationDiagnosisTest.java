@@ -9,6 +9,7 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.reference.Claims;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.State;
 import dev.ironwright.invariants.fixtures.Agreement;
@@ -20,7 +21,6 @@ import dev.ironwright.protocols.model.Model;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.List;
 import java.util.Map;
@@ -192,7 +192,7 @@ class ViolationDiagnosisTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void numberOfViolatingAssignmentsMatchesReference(Network network) {
         assertTrue(
                 Sweeps.count(
@@ -203,7 +203,7 @@ class ViolationDiagnosisTest {
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void numberOfViolatingAssignmentsMatchesReferenceOnManySeeds(Network network) {
         Sweeps.forEach(Sweeps.share(60, 4_000), seed -> compareFailingTuples(seed, network));
     }

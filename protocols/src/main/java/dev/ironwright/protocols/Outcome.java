@@ -65,7 +65,15 @@ public sealed interface Outcome<S> {
     }
 
     /// An outgoing message and its destination.
-    record Send(HostId to, Message message) {}
+    record Send(HostId to, Message message) {
+
+        public Send {
+            if (message instanceof ConnectionReset) {
+                throw new IllegalArgumentException(
+                        "only the network sends a ConnectionReset; declare a message of your own");
+            }
+        }
+    }
 
     /// Returns a transition to `nextState` that sends no messages.
     static <S> Move<S> to(S nextState) {

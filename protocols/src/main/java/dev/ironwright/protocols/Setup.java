@@ -461,6 +461,13 @@ public record Setup(
         return assumptionsOfType(Clients.class).stream().findFirst();
     }
 
+    /// Returns true if the network has connections, and a crash or a reset can break one.
+    public boolean breaksConnections() {
+        var faults = faults();
+        return network == Network.CONNECTIONS
+                && (faults.resets() > 0 || faults.crashes().stream().anyMatch(it -> it.most() > 0));
+    }
+
     /// Returns the fault model, including the clocks.
     public Faults faults() {
         return assumptionsOfType(Faults.class).stream().findFirst().orElseGet(Faults::new);

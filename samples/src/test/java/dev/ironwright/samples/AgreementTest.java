@@ -10,6 +10,7 @@ import com.google.common.collect.ImmutableMultiset;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.ReferenceExplorer;
 import dev.ironwright.explorer.reference.State;
@@ -22,7 +23,6 @@ import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
@@ -33,14 +33,14 @@ class AgreementTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void checkerAgreesWithReferenceOnRandomProtocols(Network network) {
         LongStream.range(0, 12).map(Seeds::of).forEach(seed -> assertSameFindings(seed, network));
     }
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void checkerAgreesWithReferenceOnManyRandomProtocols(Network network) {
         Seeds.share(12, 300)
                 .mapToLong(Seeds::of)
@@ -69,7 +69,7 @@ class AgreementTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void successorGeneratorAndReferenceExplorerComputeTheSameSuccessors(Network network) {
         LongStream.range(0, 40)
                 .map(Seeds::of)

@@ -7,6 +7,7 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.internal.simulation.RandomSteps;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.explorer.steps.SingleSteps;
@@ -43,7 +44,7 @@ class SingleStepsTest {
     private record Result(Step step, Object actor, Optional<?> shared, Optional<?> ghost) {}
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void randomStepIsChosenAmongAllStepsThatChangeTheState(Network network) {
         int stepCount = 0;
         for (int i = 0; i < MODELS; i++) {

@@ -131,8 +131,10 @@ final class StepEffects {
 
     void send(Channel channel, int messageListId) {
         memo.add(SEND, messageListId, 0, channel);
-        int contentId = transitions.currentValueId(state, channel.slot());
-        writeContent(channel, tables.sending(channel, contentId, messageListId));
+        if (!tables.isClosed(channel, state)) {
+            int contentId = transitions.currentValueId(state, channel.slot());
+            writeContent(channel, tables.sending(channel, contentId, messageListId));
+        }
     }
 
     private void writeContent(Channel channel, int contentId) {

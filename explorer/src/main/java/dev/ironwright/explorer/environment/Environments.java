@@ -38,7 +38,7 @@ public final class Environments {
     private volatile Conditions[] lookupsById = new Conditions[16];
     private Optional<List<Set<Set<HostId>>>> selectedPartitions = Optional.empty();
 
-    /// A restart, partition change or clock tick, and the resulting environment state.
+    /// A restart, reset, partition change or clock tick, and the resulting environment state.
     public record Next(Step.Environmental step, Environment after) {}
 
     public Environments(Instance instance) {
@@ -112,8 +112,8 @@ public final class Environments {
         return interner.word(environmentId);
     }
 
-    /// Returns the enabled steps that involve only the environment: restarts, partition changes
-    /// and ticks.
+    /// Returns the enabled steps that involve only the environment: restarts, partition changes,
+    /// resets and ticks.
     public List<Next> after(Environment environment) {
         var successors = new ArrayList<Next>();
         for (var host : environment.down()) {
@@ -139,6 +139,9 @@ public final class Environments {
                     .forEach(partitionGroups ->
                             successors.add(partitionTransition(environment, partitionGroups)));
         }
+        if (environment.left().resets() > 0) {
+            successors.addAll(resetTransitions(environment));
+        }
         faults.clocks()
                 .ifPresent(clocks -> successors.addAll(tickTransitions(environment, clocks)));
         return successors;
@@ -152,11 +155,33 @@ public final class Environments {
                         remainingBudget.crashes(),
                         remainingBudget.drops(),
                         remainingBudget.duplicates(),
-                        remainingBudget.partitions() - 1);
+                        remainingBudget.partitions() - 1,
+                        remainingBudget.resets());
         return new Next(
                 new Step.Partition(partitionGroups),
                 new Environment(
                         reducedBudget, environment.down(), partitionGroups, environment.clocks()));
+    }
+
+    private List<Next> resetTransitions(Environment environment) {
+        var left = environment.left();
+        var next =
+                withBudget(
+                        environment,
+                        new Budget(
+                                left.crashes(),
+                                left.drops(),
+                                left.duplicates(),
+                                left.partitions(),
+                                left.resets() - 1));
+        var runningHosts = instance.hosts().stream().filter(environment::isUp).toList();
+        var successors = new ArrayList<Next>();
+        for (int i = 0; i < runningHosts.size(); i++) {
+            for (var other : runningHosts.subList(i + 1, runningHosts.size())) {
+                successors.add(new Next(new Step.Reset(runningHosts.get(i), other), next));
+            }
+        }
+        return successors;
     }
 
     private List<Next> tickTransitions(Environment environment, Faults.Clocks clocks) {
@@ -199,7 +224,8 @@ public final class Environments {
                         remainingCrashesByRole.buildOrThrow(),
                         remainingBudget.drops(),
                         remainingBudget.duplicates(),
-                        remainingBudget.partitions());
+                        remainingBudget.partitions(),
+                        remainingBudget.resets());
         var crashedHosts =
                 ImmutableSet.<HostId>builder().addAll(environment.down()).add(host).build();
         return new Environment(
@@ -215,7 +241,8 @@ public final class Environments {
                         remainingBudget.crashes(),
                         remainingBudget.drops() - 1,
                         remainingBudget.duplicates(),
-                        remainingBudget.partitions()));
+                        remainingBudget.partitions(),
+                        remainingBudget.resets()));
     }
 
     /// Returns the environment after a packet is duplicated.
@@ -227,7 +254,8 @@ public final class Environments {
                         remainingBudget.crashes(),
                         remainingBudget.drops(),
                         remainingBudget.duplicates() - 1,
-                        remainingBudget.partitions()));
+                        remainingBudget.partitions(),
+                        remainingBudget.resets()));
     }
 
     private static Environment withBudget(Environment environment, Budget remainingBudget) {

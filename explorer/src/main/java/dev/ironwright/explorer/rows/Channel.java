@@ -7,6 +7,7 @@ import dev.ironwright.explorer.ids.AppendOnlyArray;
 import dev.ironwright.explorer.ids.Interner;
 import dev.ironwright.explorer.ids.PairMap;
 import dev.ironwright.explorer.ids.StableHash;
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Network;
@@ -30,6 +31,9 @@ import java.util.stream.Stream;
 /// Depending on the network, a content is a set, a multiset or a queue of message ids. Each is
 /// stored once and shared by all states. Lookups take no lock. The public methods that assign
 /// ids take the lock on the tables.
+///
+/// On a network of connections, a queue also holds *markers*: a [ConnectionReset] at each point
+/// where the connection was reset.
 public final class Channel {
 
     private final Object tablesLock;
@@ -62,6 +66,7 @@ public final class Channel {
 
     private final AppendOnlyArray<int[]> packetNumbersByMessageList = new AppendOnlyArray<>();
     private volatile long[] sentPacketMasks = {};
+    private volatile int markerId = -1;
     private final long hashSalt;
     private volatile long[] contentHashes = new long[16];
 
@@ -173,6 +178,25 @@ public final class Channel {
         return packetCountByContent[contentId];
     }
 
+    /// Returns the number of packets in a content that are not markers.
+    public int lengthWithoutMarkers(int contentId) {
+        int length = length(contentId);
+        return markerId < 0
+                ? length
+                : length - (int) content(contentId).stream().filter(id -> id == markerId).count();
+    }
+
+    /// Returns true if a marker directly follows the packet at this index, so that it can be lost.
+    public boolean precedesMarker(int contentId, int packetIndex) {
+        return packetIndex + 1 < length(contentId)
+                && content(contentId).get(packetIndex + 1) == markerId;
+    }
+
+    /// Returns true if some packet of a content [precedes a marker][#precedesMarker].
+    public boolean hasPacketBeforeMarker(int contentId) {
+        return markerId >= 0 && content(contentId).lastIndexOf(markerId) > 0;
+    }
+
     /// Returns the message ids of a content.
     public ImmutableIntArray content(int contentId) {
         return messageIdsByContent.get(contentId);
@@ -213,6 +237,9 @@ public final class Channel {
                                         this, messageId, packet, isReceivable.test(message)),
                                 StableHash.of(message)));
                 addToSentPacketMasks(packetNumberOf(messageId));
+                if (message instanceof ConnectionReset) {
+                    markerId = messageId;
+                }
                 if (sentMessageTypes.add(message.getClass())) {
                     onNewMessageType.run();
                 }
@@ -392,8 +419,12 @@ public final class Channel {
     }
 
     /// Returns the id of a normalized content. The caller must hold the lock on the tables.
-    int internContent(ImmutableIntArray messageIds) {
+    int internContent(ImmutableIntArray queuedIds) {
         assert Thread.holdsLock(tablesLock);
+        boolean ignoresMarkers =
+                markerId >= 0 && !packetsByMessageId.get(markerId).numberedPacket.receivable();
+        var messageIds =
+                ignoresMarkers ? MessageIds.withoutIdleMarkers(queuedIds, markerId) : queuedIds;
         var contentKey = new ContentKey(messageIds, hashContent(messageIds));
         var existingId = idsByContent.get(contentKey);
         if (existingId != null) {

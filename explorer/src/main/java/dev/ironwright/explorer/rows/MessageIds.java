@@ -22,6 +22,18 @@ final class MessageIds {
                 network.consumes() ? sentMessageIds : withoutDuplicates(sentMessageIds));
     }
 
+    /// Removes the markers that follow no packet. They cannot cause a loss, so they have no effect
+    /// on a receiver that ignores them.
+    static ImmutableIntArray withoutIdleMarkers(ImmutableIntArray messageIds, int markerId) {
+        var keptIds = ImmutableIntArray.builder(messageIds.length());
+        for (int i = 0; i < messageIds.length(); i++) {
+            if (messageIds.get(i) != markerId || i > 0 && messageIds.get(i - 1) != markerId) {
+                keptIds.add(messageIds.get(i));
+            }
+        }
+        return keptIds.build().trimmed();
+    }
+
     /// Removes adjacent duplicates. Overwrites the array.
     static int[] withoutDuplicates(int[] sortedIds) {
         int distinctCount = 0;

@@ -62,12 +62,12 @@ record ChannelCapacityFilter(Tables transitionTables, int capacity) {
             var destination = transitionTables.instance().hosts().get(channel.to());
             // A host that receives from itself makes room before it sends.
             int packetCount =
-                    channel.length(state[channelSlot])
+                    channel.lengthWithoutMarkers(state[channelSlot])
                             - (channelSlot == transitionRow.channel ? 1 : 0);
             for (var packet : step.sent()) {
                 packetCount += packet.destination().equals(destination) ? 1 : 0;
             }
-            if (packetCount > capacity) {
+            if (packetCount > capacity && !transitionTables.isClosed(channel, state)) {
                 return true;
             }
         }

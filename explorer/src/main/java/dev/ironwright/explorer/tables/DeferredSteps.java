@@ -236,12 +236,13 @@ public final class DeferredSteps {
         }
         for (int i = 0; i < transition.sends.length(); i += 2) {
             int slot = transition.sends.get(i);
-            successor.write(
-                    slot,
-                    tables.sending(
-                            tables.channelAt(slot),
-                            successor.state()[slot],
-                            transition.sends.get(i + 1)));
+            var channel = tables.channelAt(slot);
+            if (!tables.isClosed(channel, state)) {
+                successor.write(
+                        slot,
+                        tables.sending(
+                                channel, successor.state()[slot], transition.sends.get(i + 1)));
+            }
         }
         if (tables.hasGhost()) {
             int slot = tables.ghostSlot();

@@ -22,7 +22,7 @@ import java.util.List;
 /// The transition tables for a model with faults or clocks.
 ///
 /// Filters out host actions that a crash, a partition or the clock prevents. Adds three kinds
-/// of environment transition: restarts, partitions and ticks; crashes; and packet drops and
+/// of environment transition: restarts, partitions, resets and ticks; crashes; and packet drops and
 /// duplications.
 final class FaultTransitionTable {
 
@@ -39,6 +39,7 @@ final class FaultTransitionTable {
     private final RowMap environmentRows = new RowMap();
     private final List<RowMap> crashRowsByHost;
     private final boolean isNetworkLossy;
+    private final boolean hasConnections;
     private final boolean hasChannelFaults;
     private volatile CachedRowSources cachedSources = new CachedRowSources(-1, List.of());
 
@@ -65,7 +66,11 @@ final class FaultTransitionTable {
         var faults = instance.setup().faults();
         isNetworkLossy = network.loses();
         int faultBudget = faults.drops() + faults.duplicates() + faults.partitions();
-        hasChannelFaults = isNetworkLossy || network.consumes() && faultBudget > 0;
+        hasConnections = network == Network.CONNECTIONS;
+        hasChannelFaults =
+                hasConnections
+                        ? instance.setup().breaksConnections()
+                        : isNetworkLossy || network.consumes() && faultBudget > 0;
     }
 
     CrashOutcomes crashOutcomes() {
@@ -160,6 +165,9 @@ final class FaultTransitionTable {
 
     private @Nullable Row channelFaultRow(Channel channel, int[] state) {
         int channelContentId = state[channel.slot()];
+        if (hasConnections && !channel.hasPacketBeforeMarker(channelContentId)) {
+            return null;
+        }
         int environmentId = state[transitionTables.environmentSlot()];
         boolean dropsAreFree = dropsWithoutBudget(channel, environmentId);
         boolean usesBudget =
@@ -177,9 +185,10 @@ final class FaultTransitionTable {
     }
 
     /// Returns true if dropping a packet from this channel does not count against the fault
-    /// budget, because the network is lossy or a partition cuts the channel.
+    /// budget, because the network is lossy, a partition cuts the channel, or a reset causes the loss.
     private boolean dropsWithoutBudget(Channel channel, int environmentId) {
         return isNetworkLossy
+                || hasConnections
                 || environmentId == UNBUDGETED_DROP_KEY
                 || !environments.at(environmentId).connects(channel.from(), channel.to());
     }
@@ -194,7 +203,7 @@ final class FaultTransitionTable {
             for (var transition : environments.after(environments.value(environmentId))) {
                 int nextEnvironmentId = environments.id(transition.after());
                 rowBuilder.addTransition(
-                        Row.TransitionWrites.ofEnvironmentStep(-1, -1, nextEnvironmentId),
+                        writesOf(transition.step(), -1, nextEnvironmentId),
                         fingerprintDelta(environmentId, nextEnvironmentId),
                         newEvent(transition.step()));
             }
@@ -223,8 +232,7 @@ final class FaultTransitionTable {
                     environments.id(Environments.crashed(currentEnvironment, hostId));
             for (int restartStateId : restartStateIds) {
                 rowBuilder.addTransition(
-                        Row.TransitionWrites.ofEnvironmentStep(
-                                restartStateId, -1, nextEnvironmentId),
+                        writesOf(new Step.Crash(hostId), restartStateId, nextEnvironmentId),
                         hostStates.word(restartStateId)
                                 - hostStates.word(hostStateId)
                                 + fingerprintDelta(environmentId, nextEnvironmentId),
@@ -251,7 +259,9 @@ final class FaultTransitionTable {
             var messageIds = channel.content(channelContentId);
             var network = instance.setup().network();
             for (int packetIndex = 0; packetIndex < messageIds.length(); packetIndex++) {
-                if (isDistinctPacket(messageIds, packetIndex, network)) {
+                if (hasConnections
+                        ? channel.precedesMarker(channelContentId, packetIndex)
+                        : isDistinctPacket(messageIds, packetIndex, network)) {
                     addPacketFaults(
                             rowBuilder, channel, channelContentId, packetIndex, environmentId);
                 }
@@ -318,6 +328,12 @@ final class FaultTransitionTable {
                             + fingerprintDelta(environmentId, nextEnvironmentId),
                     newEvent(new Step.Duplicate(packet, queuePosition)));
         }
+    }
+
+    private Row.TransitionWrites writesOf(
+            Step.Environmental step, int nextHostStateId, int nextEnvironmentId) {
+        var markers = new ResetMarkers(transitionTables).sentBy(step);
+        return new Row.TransitionWrites(nextHostStateId, -1, -1, nextEnvironmentId, markers, -1);
     }
 
     private Environment environment(int environmentId) {

@@ -50,7 +50,7 @@ public final class Journal {
         SYMMETRY_CHECK,
         /// The row of the states of two hosts that act together.
         PAIR,
-        /// The row of the environment alone: restarts, partitions and ticks.
+        /// The row of the environment alone: restarts, partitions, resets and ticks.
         ENVIRONMENT,
         /// The row of a host's crash.
         CRASH,

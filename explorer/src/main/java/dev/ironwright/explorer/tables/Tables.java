@@ -86,6 +86,7 @@ public final class Tables implements SlotValues {
     private final Journal journal = new Journal(this);
     private final AllRows rowTables;
     private final @Nullable Environments environments;
+    private final boolean breaksConnections;
     private final int firstChannelSlot;
     private final Channels channels;
     private final PacketBits packetBits;
@@ -158,6 +159,7 @@ public final class Tables implements SlotValues {
                         .toArray(Interner[]::new);
         actionResultCache = new ActionResultCache(this, invoker);
         environments = instance.setup().faults().happen() ? new Environments(instance) : null;
+        breaksConnections = instance.setup().breaksConnections();
         firstChannelSlot = hostCount + (environments == null ? 2 : 3);
         channels =
                 new Channels(
@@ -515,7 +517,17 @@ public final class Tables implements SlotValues {
         transitionApplier.apply(state, transitions, transitionIndex, successor);
     }
 
-    /// Returns a channel's content after a bundle of messages is sent.
+    /// Returns true if a channel discards the packets sent in a state, because it belongs to a connection
+    /// whose receiver is down.
+    public boolean isClosed(Channel channel, int[] state) {
+        return breaksConnections && isClosed(channel, state[environmentSlot()]);
+    }
+
+    boolean isClosed(Channel channel, int environmentId) {
+        return breaksConnections && !environments().at(environmentId).isUp(channel.to());
+    }
+
+    /// Returns the content of a channel that is not [closed][#isClosed] after a bundle is sent.
     public int sending(Channel channel, int channelContentId, int messageBatchId) {
         return transitionApplier.contentIdAfterSend(channel, channelContentId, messageBatchId);
     }

@@ -37,6 +37,8 @@ class TransitionApplier {
         var encodedTransitions = transitionRow.code;
         int sendsStart = transitionRow.start[transitionIndex] + Row.SENDS + 1;
         int sendsEnd = sendsStart + 2 * encodedTransitions[sendsStart - 1];
+        int nextEnvironmentId =
+                encodedTransitions[transitionRow.start[transitionIndex] + Row.ENVIRONMENT];
         var channels = transitionTables.channels();
         int firstChannelSlot = transitionTables.firstChannelSlot();
         boolean isBitEncoded = packetBits.isBits(state);
@@ -60,6 +62,8 @@ class TransitionApplier {
                             : channel.change(
                                     contentIdBefore,
                                     contentIdAfterSend(
+                                            state,
+                                            nextEnvironmentId,
                                             channel,
                                             contentIdBefore,
                                             encodedTransitions[sendOffset + 1]));
@@ -70,6 +74,20 @@ class TransitionApplier {
                                 state[transitionTables.ghostSlot()],
                                 transitionRow.events[transitionIndex])
                 : fingerprintDelta;
+    }
+
+    /// Returns a channel's content after a transition has sent a bundle. A closed channel discards
+    /// the packets of a host, and is overwritten by the marker of a fault.
+    ///
+    /// @param nextEnvironmentId the environment after a fault, or -1 for the step of a host
+    private int contentIdAfterSend(
+            int[] state, int nextEnvironmentId, Channel channel, int contentId, int bundleId) {
+        if (nextEnvironmentId >= 0 && transitionTables.isClosed(channel, nextEnvironmentId)) {
+            return contentIdAfterSend(channel, 0, bundleId);
+        }
+        return nextEnvironmentId < 0 && transitionTables.isClosed(channel, state)
+                ? contentId
+                : contentIdAfterSend(channel, contentId, bundleId);
     }
 
     /// Returns the id of a channel's content after a transition has received a packet from it,
@@ -114,6 +132,8 @@ class TransitionApplier {
                 successor.write(
                         slot,
                         contentIdAfterSend(
+                                state,
+                                encodedTransitions[transitionOffset + Row.ENVIRONMENT],
                                 channel,
                                 successor.state()[slot],
                                 encodedTransitions[sendOffset + 1]));

@@ -8,6 +8,7 @@ import dev.ironwright.protocols.Environment.Budget;
 import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.Faults.Partition;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ record FaultSteps(Instance instance) {
         addPacketFaults(state, all);
         addPartitionLosses(state, all);
         partitions(state, all);
+        resets(state, all);
         faults.clocks().ifPresent(clocks -> ticks(clocks, state, all));
         return all;
     }
@@ -64,7 +66,8 @@ record FaultSteps(Instance instance) {
                 crashes,
                 left.drops() - drops,
                 left.duplicates() - duplicates,
-                left.partitions() - partitions);
+                left.partitions() - partitions,
+                left.resets());
     }
 
     private static Budget reduced(Budget left, int drops, int duplicates, int partitions) {
@@ -100,10 +103,30 @@ record FaultSteps(Instance instance) {
     /// Adds a step that drops each packet crossing a network partition. These drops do not
     /// count towards the limit on lost packets.
     private void addPartitionLosses(State state, List<Next> all) {
-        if (!instance.setup().network().loses()) {
+        var network = instance.setup().network();
+        if (!network.loses() && network != Network.CONNECTIONS) {
             state.wire().losses().stream()
                     .filter(loss -> !connected(loss, state.environment()))
                     .forEach(loss -> all.add(new Next(loss.drop(), state.with(loss.rest()))));
+        }
+    }
+
+    private void resets(State state, List<Next> all) {
+        var environment = state.environment();
+        var left = environment.left();
+        var remaining = new Budget(left.crashes(), 0, 0, left.partitions(), left.resets() - 1);
+        for (var one : instance.hosts()) {
+            for (var other : instance.hosts()) {
+                if (left.resets() > 0
+                        && one.compareTo(other) < 0
+                        && environment.isUp(one)
+                        && environment.isUp(other)) {
+                    all.add(
+                            new Next(
+                                    new Step.Reset(one, other),
+                                    state.with(left(environment, remaining))));
+                }
+            }
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 ///
 /// It is smaller than [RandomProtocol], because faults multiply the states. Each result depends
 /// only on the seed and the inputs.
-public final class FaultyProtocol implements Protocol<FaultyProtocol.Bounds> {
+public class FaultyProtocol implements Protocol<FaultyProtocol.Bounds> {
 
     /// The parameters of one random protocol.
     ///
@@ -100,7 +100,7 @@ public final class FaultyProtocol implements Protocol<FaultyProtocol.Bounds> {
         return List.of(new Walker(random.nextInt(2)), new Walker(random.nextInt(2)));
     }
 
-    private static <S> Outcome<S> randomOutcome(
+    static <S> Outcome<S> randomOutcome(
             SplittableRandom random, Action<S> action, List<S> states, Local at) {
         int kind = random.nextInt(10);
         if (kind < 5) return action.skip("thrown " + kind);
@@ -115,8 +115,8 @@ public final class FaultyProtocol implements Protocol<FaultyProtocol.Bounds> {
         return random.nextInt(3) == 0 ? move.send(to, new Note(random.nextInt(2))) : move;
     }
 
-    private static final List<Walker> WALKERS = List.of(new Walker(0), new Walker(1));
-    private static final List<Keeper> KEEPERS = List.of(new Keeper(0), new Keeper(1));
+    static final List<Walker> WALKERS = List.of(new Walker(0), new Walker(1));
+    static final List<Keeper> KEEPERS = List.of(new Keeper(0), new Keeper(1));
 
     /// Reads its host.
     public record Walk(Bounds bounds) implements HostAction<Walker> {

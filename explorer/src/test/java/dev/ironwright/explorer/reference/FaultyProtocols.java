@@ -16,11 +16,13 @@ import java.util.SplittableRandom;
 public final class FaultyProtocols {
 
     private static final Model FULL_MODEL = Model.of(FaultyProtocol.class);
+    private static final Model CONNECTED_MODEL = Model.of(ConnectedProtocol.class);
 
     private FaultyProtocols() {}
 
     /// Returns the protocol for the given seed and network.
     public static Instance instance(long seed, Network network) {
+        var fullModel = network == Network.CONNECTIONS ? CONNECTED_MODEL : FULL_MODEL;
         var random = new SplittableRandom(seed);
         boolean shared = random.nextInt(3) == 0;
         boolean ghost = random.nextInt(3) == 0;
@@ -43,7 +45,7 @@ public final class FaultyProtocols {
                         "rarity",
                         String.valueOf(rarities[random.nextInt(rarities.length)]));
         var actions =
-                FULL_MODEL.actions().stream()
+                fullModel.actions().stream()
                         .filter(action -> shared || action.shared().isEmpty())
                         .filter(action ->
                                 !ReadInbox.class.isAssignableFrom(action.record())
@@ -51,7 +53,7 @@ public final class FaultyProtocols {
                         .filter(_ -> random.nextInt(4) > 0)
                         .toList();
         var claims =
-                FULL_MODEL.claims().stream()
+                fullModel.claims().stream()
                         .filter(claim ->
                                 shared
                                         || !claim.components()
@@ -62,7 +64,7 @@ public final class FaultyProtocols {
                                 random.nextBoolean()
                                         || Constraint.class.isAssignableFrom(claim.record()))
                         .toList();
-        return new Model(FULL_MODEL.type(), FULL_MODEL.bounds(), actions, claims)
+        return new Model(fullModel.type(), fullModel.bounds(), actions, claims)
                 .within(bounds, Optional.of(network));
     }
 

@@ -83,18 +83,19 @@ public final class RandomSharedReceivers implements Protocol<RandomSharedReceive
                         actions,
                         FULL_MODEL.claims(),
                         random.nextBoolean() ? FULL_MODEL.limits() : List.of());
-        return model.within(
-                Map.of(
-                        "seed",
-                        "" + bounds.seed,
-                        "rarity",
-                        "" + bounds.rarity,
-                        "feature",
-                        (feature == Feature.CAPACITY && !network.consumes()
-                                        ? Feature.NONE
-                                        : feature)
-                                .name()),
-                Optional.of(network));
+        return ConnectedProtocol.adapt(model, new RandomSharedReceivers(), network)
+                .within(
+                        Map.of(
+                                "seed",
+                                "" + bounds.seed,
+                                "rarity",
+                                "" + bounds.rarity,
+                                "feature",
+                                (feature == Feature.CAPACITY && !network.consumes()
+                                                ? Feature.NONE
+                                                : feature)
+                                        .name()),
+                        Optional.of(network));
     }
 
     /// Returns an unreduced search of small depth, which checks for deadlocks for some seeds.

@@ -18,6 +18,7 @@ import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.HostSharedAction;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Inbox;
+import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.PairAction;
@@ -86,7 +87,11 @@ public final class Steps {
                         case Step.Duplicate copy -> List.of(copy.packet());
                         default -> List.of();
                     };
-            var routes = state.wire().packets().stream().map(Wire.Queues.Route::of).toList();
+            var routes =
+                    state.wire().packets().stream()
+                            .filter(it -> !ConnectionRules.isMarker(it))
+                            .map(Wire.Queues.Route::of)
+                            .toList();
             return added.stream()
                     .map(Wire.Queues.Route::of)
                     .anyMatch(route -> routes.stream().filter(route::equals).count() > capacity);
@@ -169,6 +174,11 @@ public final class Steps {
                     .forEach(loss -> all.add(new Next(loss.drop(), state.with(loss.rest()))));
         }
         all.addAll(new FaultSteps(instance).after(state));
+        if (instance.setup().network() == Network.CONNECTIONS) {
+            var connections = new ConnectionRules(instance);
+            all.addAll(connections.losses(state));
+            all.replaceAll(connections::complete);
+        }
         Capacity.of(instance.setup())
                 .ifPresent(capacity -> all.removeIf(next -> next.exceedsCapacity(capacity)));
         return all;

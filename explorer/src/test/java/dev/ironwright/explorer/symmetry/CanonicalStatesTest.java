@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.primitives.ImmutableIntArray;
 
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomTeam;
 import dev.ironwright.explorer.tables.StateVectors;
 import dev.ironwright.explorer.tables.Tables;
@@ -22,7 +23,6 @@ import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -64,7 +64,7 @@ class CanonicalStatesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void permutedStatesOfRandomProtocolsHaveTheSameRepresentative(Network network) {
         for (int index = 0; index < 3; index++) {
             var bounds =

@@ -2,6 +2,7 @@ package dev.ironwright.explorer.tables;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.protocols.Network;
@@ -9,7 +10,6 @@ import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -23,7 +23,7 @@ class JournalTest {
 
     @Timeout(60)
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void journalIsReplayableAfterTwoWorkersRaceToFillSameCacheEntry(Network network)
             throws InterruptedException {
         for (long seed = Seeds.of(0); seed < Seeds.of(SEEDS); seed++) {

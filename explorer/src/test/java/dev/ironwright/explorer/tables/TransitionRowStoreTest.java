@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.protocols.Network;
@@ -15,7 +16,6 @@ import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -33,7 +33,7 @@ class TransitionRowStoreTest {
     private record Neighbour(Step step, GlobalState state) {}
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void evictedStepResultsAreRecomputedIdentically(Network network) {
         // The first seeds are always included, because they are known to cause evictions.
         var seeds =

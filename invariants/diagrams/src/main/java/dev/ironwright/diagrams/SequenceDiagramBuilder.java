@@ -13,6 +13,8 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.ConnectionReset;
+import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.PairAction;
@@ -60,6 +62,7 @@ public final class SequenceDiagramBuilder {
     private final boolean omitsSteps;
     private final Optional<PacketStatusExplainer> statusExplainer;
     private final boolean deliveryRemovesPacket;
+    private final boolean breaksConnections;
     private final CallFormatter callFormatter;
     private final Instance instance;
     private final List<HostId> hostIds;
@@ -84,6 +87,7 @@ public final class SequenceDiagramBuilder {
         this.trace = trace;
         this.omitsSteps = omitsSteps;
         this.deliveryRemovesPacket = omitsSteps || instance.setup().network().consumes();
+        this.breaksConnections = !omitsSteps && instance.setup().breaksConnections();
         this.callFormatter = CallFormatter.of(instance);
         this.instance = instance;
         this.statusExplainer = statusExplainer;
@@ -137,7 +141,9 @@ public final class SequenceDiagramBuilder {
 
     private SequenceDiagram build(DiagramEvents events) {
         rows.add(new DiagramRow(0, -1, "Initial state"));
-        trace.initial().network().forEach(packet -> addSentPacket(packet, 0));
+        trace.initial().network().stream()
+                .filter(this::isDrawn)
+                .forEach(packet -> addSentPacket(packet, 0));
         for (int i = 0; i < trace.transitions().size(); i++) {
             addStep(i + 1, trace.transitions().get(i));
         }
@@ -183,7 +189,7 @@ public final class SequenceDiagramBuilder {
                                     true));
             case Step.Drop(var packet, var queuePosition) -> {
                 rows.add(new DiagramRow(rowIndex, -1, "the network loses a packet"));
-                oldestInFlight(packet, queuePosition)
+                inFlightCopy(packet, countCopiesBefore(packet, queuePosition, stateBefore))
                         .ifPresent(sentPacket -> {
                             sentPacket.isRemoved = true;
                             addArrow(sentPacket, rowIndex, PacketOutcome.DROPPED);
@@ -203,6 +209,35 @@ public final class SequenceDiagramBuilder {
             case Step.Environmental environmentStep ->
                     rows.add(new DiagramRow(rowIndex, -1, environmentStep.words()));
         }
+        if (breaksConnections) {
+            applyResets(rowIndex, stateBefore, transition);
+        }
+    }
+
+    /// Ends the packets to hosts that are down, and starts the notifications of a reset. Those
+    /// that the receiver ignores are not drawn.
+    private void applyResets(int rowIndex, GlobalState before, Trace.Transition transition) {
+        var after = transition.after();
+        var down = after.environment().map(Environment::down).orElse(Set.of());
+        var survivors = new ArrayList<>(after.network());
+        for (var sentPacket : sentPackets) {
+            if (!sentPacket.isRemoved
+                    && down.contains(sentPacket.packet.destination())
+                    && !survivors.remove(sentPacket.packet)) {
+                sentPacket.isRemoved = true;
+                addArrow(sentPacket, rowIndex, PacketOutcome.DROPPED);
+            }
+        }
+        if (transition.step() instanceof Step.Environmental) {
+            var addedPackets = new ArrayList<>(after.network());
+            before.network().forEach(addedPackets::remove);
+            addedPackets.stream().filter(this::isDrawn).forEach(it -> addSentPacket(it, rowIndex));
+        }
+    }
+
+    private boolean isDrawn(Packet<?> packet) {
+        return !(packet.message() instanceof ConnectionReset)
+                || instance.receivesResets(packet.destination());
     }
 
     private boolean isBlocked(Packet<?> packet, int rowIndex) {
@@ -215,7 +250,7 @@ public final class SequenceDiagramBuilder {
     /// Ends the arrow of a packet that the user dropped before it was sent again in step
     /// `resendRow`. The resent packet then gets its own arrow.
     private void endDroppedCopy(Packet<?> packet, int resendRow) {
-        oldestInFlight(packet, 0)
+        inFlightCopy(packet, 0)
                 .filter(it ->
                         statusExplainer
                                 .filter(explainer ->
@@ -237,10 +272,10 @@ public final class SequenceDiagramBuilder {
         }
         if (!hostIds.contains(packet.destination())) {
             addArrow(new SentPacket(packet, rowIndex), rowIndex, PacketOutcome.RECEIVED);
-        } else if (deliveryRemovesPacket || oldestInFlight(packet, 0).isEmpty()) {
+        } else if (deliveryRemovesPacket || inFlightCopy(packet, 0).isEmpty()) {
             addSentPacket(packet, rowIndex);
         } else {
-            oldestInFlight(packet, 0).orElseThrow().resendRows.add(rowIndex);
+            inFlightCopy(packet, 0).orElseThrow().resendRows.add(rowIndex);
         }
     }
 
@@ -251,7 +286,7 @@ public final class SequenceDiagramBuilder {
     }
 
     private void recordReceive(int rowIndex, Packet<?> packet) {
-        oldestInFlight(packet, 0)
+        inFlightCopy(packet, 0)
                 .ifPresent(sentPacket -> {
                     boolean isResent = sentPacket.wasDelivered && !sentPacket.resendRows.isEmpty();
                     var copy =
@@ -267,7 +302,7 @@ public final class SequenceDiagramBuilder {
     private void addQuorumArrows(int rowIndex, GlobalState before, Step step) {
         for (var packet :
                 Inboxes.packetsUsed(instance, before, step, it -> !isBlocked(it, rowIndex - 1))) {
-            oldestInFlight(packet, 0)
+            inFlightCopy(packet, 0)
                     .ifPresent(sentPacket -> {
                         sentPacket.wasDelivered = true;
                         addArrow(sentPacket, rowIndex, PacketOutcome.READ);
@@ -327,27 +362,22 @@ public final class SequenceDiagramBuilder {
         };
     }
 
-    /// Returns the in-flight copy of a packet at index `queuePosition` in its channel. If
-    /// `queuePosition` is 0, returns the oldest copy.
-    private Optional<SentPacket> oldestInFlight(Packet<?> packet, int queuePosition) {
+    /// Returns the oldest copy of a packet that is in flight, after skipping some.
+    private Optional<SentPacket> inFlightCopy(Packet<?> packet, long olderCopies) {
         return sentCopiesByPacket.get(packet).stream()
                 .filter(sentPacket -> !sentPacket.isRemoved)
-                .skip(Math.min(queuePosition, countCopiesBefore(packet, queuePosition)))
+                .skip(olderCopies)
                 .findFirst();
     }
 
     /// Counts the copies of a packet among the first `queuePosition` packets in its channel.
-    private long countCopiesBefore(Packet<?> packet, int queuePosition) {
-        return queuePosition == 0
-                ? 0
-                : sentPackets.stream()
-                        .filter(sentPacket -> !sentPacket.isRemoved)
-                        .filter(sentPacket -> sentPacket.packet.source().equals(packet.source()))
-                        .filter(sentPacket ->
-                                sentPacket.packet.destination().equals(packet.destination()))
-                        .limit(queuePosition)
-                        .filter(sentPacket -> sentPacket.packet.equals(packet))
-                        .count();
+    private static long countCopiesBefore(Packet<?> packet, int queuePosition, GlobalState state) {
+        return state.network().stream()
+                .filter(it -> it.source().equals(packet.source()))
+                .filter(it -> it.destination().equals(packet.destination()))
+                .limit(queuePosition)
+                .filter(packet::equals)
+                .count();
     }
 
     /// Adds the arrow of a packet. If its sending step is unknown, the arrow starts in the

@@ -38,8 +38,8 @@ public interface Driver {
     }
 
     /// Applies a step that no host takes: a [Step.Environmental] (crash, restart, drop,
-    /// duplicate, partition, heal or clock tick) or a [Step.Shared]. Network faults need no work
-    /// if packets arrive only through [#deliver].
+    /// duplicate, partition, heal, reset or clock tick) or a [Step.Shared]. Network faults need no
+    /// work if packets arrive only through [#deliver], which also delivers each `ConnectionReset`.
     default void inject(Step step) throws Exception {
         throw new UnsupportedOperationException(
                 "the driver does not handle this step of the model; override Driver.inject");

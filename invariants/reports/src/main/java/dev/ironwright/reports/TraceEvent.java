@@ -64,10 +64,17 @@ public sealed interface TraceEvent {
                 case "restart" -> affectedValue + " restarts";
                 case "tick" -> "the clock of " + affectedValue + " ticks";
                 case "partition" -> "a partition: " + Step.Partition.describe(groupNames());
+                case "reset" ->
+                        Step.Reset.describe(
+                                ValueText.format(detail("one")), ValueText.format(detail("other")));
                 case "heal" -> "the partition heals";
                 case "duplicate" -> "the network duplicates " + affectedValue;
                 default -> eventKind + " " + affectedValue;
             };
+        }
+
+        private ValueTree detail(String name) {
+            return details.getOrDefault(name, new ValueTree.Opaque("?"));
         }
 
         private List<List<String>> groupNames() {
@@ -118,6 +125,11 @@ public sealed interface TraceEvent {
             case Step.Tick(var host) -> environmentEvent("tick", "host", host);
             case Step.Partition(var hostGroups) ->
                     environmentEvent("partition", "groups", hostGroups);
+            case Step.Reset(var one, var other) ->
+                    new EnvironmentEvent(
+                            "reset",
+                            ImmutableMap.of(
+                                    "one", ValueTrees.of(one), "other", ValueTrees.of(other)));
             case Step.Heal() -> new EnvironmentEvent("heal", Map.of());
         };
     }

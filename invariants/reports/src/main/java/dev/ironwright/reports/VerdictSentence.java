@@ -311,7 +311,11 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
         var faults = setup.faults();
         boolean allowsFaults =
                 setup.network().loses()
-                        || faults.drops() + faults.duplicates() + faults.partitions() > 0
+                        || faults.drops()
+                                        + faults.duplicates()
+                                        + faults.partitions()
+                                        + faults.resets()
+                                > 0
                         || faults.crashes().stream().anyMatch(crashes -> crashes.most() > 0);
         return allowsFaults ? " A possible fault does not count as progress." : "";
     }

@@ -47,6 +47,10 @@ final class FaultInjector {
                             hosts.subList(
                                     0, random.nextBoolean() ? most : random.nextInt(most + 1)));
         }
+        if (tables.instance().setup().faults().resets() > 0
+                && random.nextInt(EPISODES_PER_CHANGE) == 0) {
+            scheduler.takeAny(path, Step.Reset.class);
+        }
         if (random.nextInt(4) != 0) {
             scheduler.dropPackets(path);
         }

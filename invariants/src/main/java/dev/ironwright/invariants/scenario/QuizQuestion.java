@@ -52,6 +52,9 @@ public record QuizQuestion(
                         case "crash" -> hostNames + " crashes";
                         case "restart" -> hostNames + " restarts";
                         case "tick" -> "the clock of %s advances".formatted(hostNames);
+                        case "reset" ->
+                                "the connection between %s is reset"
+                                        .formatted(hostNames.replace(" ", " and "));
                         case "heal" -> "the partition heals";
                         default -> "the network separates " + hostNames.replace("|", "from");
                     };

@@ -83,11 +83,11 @@ public sealed interface StepPattern {
         }
     }
 
-    /// A scenario step for a crash, restart, clock tick, partition or heal, such as `crash:
+    /// A scenario step for a crash, restart, clock tick, partition, heal or reset, such as `crash:
     /// host1`.
     ///
     /// @param keyword one of [#EVENT_KEYWORDS]
-    /// @param affectedHosts a host, or both sides of a partition: `host0 host1 | host2`
+    /// @param affectedHosts a host, the two hosts of a reset, or both sides of a partition: `host0 host1 | host2`
     /// @param postconditions selects one of several outcomes of a crash
     record EnvironmentEvent(
             String keyword, String affectedHosts, List<Postcondition> postconditions)
@@ -103,7 +103,7 @@ public sealed interface StepPattern {
 
         /// The keywords that begin such lines.
         public static final List<String> EVENT_KEYWORDS =
-                List.of("crash", "restart", "tick", "partition", "heal");
+                List.of("crash", "restart", "tick", "partition", "heal", "reset");
 
         /// Returns the pattern for an environment step, or empty if it drops or duplicates a
         /// packet.
@@ -118,9 +118,21 @@ public sealed interface StepPattern {
                 case Step.Partition(var hostGroups) ->
                         Optional.of(
                                 new EnvironmentEvent("partition", describePartition(hostGroups)));
+                case Step.Reset(var one, var other) ->
+                        Optional.of(new EnvironmentEvent("reset", one + " " + other));
                 case Step.Heal() -> Optional.of(new EnvironmentEvent("heal", ""));
                 case Step.Drop _, Step.Duplicate _ -> Optional.empty();
             };
+        }
+
+        /// Returns true if the step is this event. The hosts of a reset may be in either order.
+        boolean names(Step.Environmental step) {
+            if (step instanceof Step.Reset(var one, var other)
+                    && keyword.equals("reset")
+                    && affectedHosts.equals(other + " " + one)) {
+                return true;
+            }
+            return of(step).equals(Optional.of(new EnvironmentEvent(keyword, affectedHosts)));
         }
 
         private static String describePartition(Set<Set<HostId>> hostGroups) {

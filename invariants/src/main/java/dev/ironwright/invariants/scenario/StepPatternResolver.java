@@ -8,6 +8,7 @@ import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Instance;
 
@@ -88,9 +89,11 @@ final class StepPatternResolver {
                 : disabledReasons;
     }
 
-    private static String faultDisabledReason(GlobalState state, StepPattern stepPattern) {
+    private String faultDisabledReason(GlobalState state, StepPattern stepPattern) {
         var remainingFaultBudgets = state.environment().map(Environment::left);
         return switch (stepPattern) {
+            case StepPattern.PacketLoss _ when hasConnections() ->
+                    "a connection loses only the packet that directly precedes a reset";
             case StepPattern.PacketLoss _ ->
                     remainingFaultBudgets.filter(it -> it.drops() == 0).isPresent()
                             ? "the packet cannot be lost, because the drops budget is exhausted"
@@ -143,7 +146,11 @@ final class StepPatternResolver {
 
     private boolean faultsCanDropPackets() {
         var faults = modelInstance.setup().faults();
-        return faults.drops() + faults.partitions() > 0;
+        return hasConnections() || faults.drops() + faults.partitions() > 0;
+    }
+
+    private boolean hasConnections() {
+        return modelInstance.setup().network() == Network.CONNECTIONS;
     }
 
     private Optional<String> unknownHostErrorIn(PacketPattern pattern) {
@@ -267,14 +274,10 @@ final class StepPatternResolver {
                             && packet.matches(duplicatedPacket)
                             && queuePosition.stream()
                                     .allMatch(expectedPosition -> expectedPosition == position);
-            case StepPattern.EnvironmentEvent(var keyword, var affectedHosts, var postconditions) ->
+            case StepPattern.EnvironmentEvent event ->
                     transition.step() instanceof Step.Environmental step
-                            && StepPattern.EnvironmentEvent.of(step)
-                                    .equals(
-                                            Optional.of(
-                                                    new StepPattern.EnvironmentEvent(
-                                                            keyword, affectedHosts)))
-                            && postconditions.stream()
+                            && event.names(step)
+                            && event.postconditions().stream()
                                     .allMatch(postcondition ->
                                             satisfiesPostcondition(postcondition, transition));
             case StepPattern.ActionStep actionPattern ->

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.fixtures.Agreement;
@@ -49,7 +50,7 @@ class ClaimCornersTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void allClaimsCheckedTogetherMatchReferenceExplorer(Network network) {
         var model = Model.of(Painters.class);
         var found = assertAgreement(model.within(Map.of(), Optional.of(network)), network);

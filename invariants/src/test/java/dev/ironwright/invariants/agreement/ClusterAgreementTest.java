@@ -9,6 +9,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.reference.FaultyProtocols;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.RandomSharedReceivers;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
@@ -40,13 +41,13 @@ class ClusterAgreementTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void clusterMatchesLocalSearch(Network network) {
         Sweeps.inParallel(Sweeps.range(0, SEEDS), network, this::assertAgreement);
     }
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void clusterMatchesLocalSearchOnOneSelectedSeed(Network network) {
         Sweeps.inParallel(
                 QuickSeeds.randomProtocols(network).limit(1), network, this::assertAgreement);
@@ -84,7 +85,7 @@ class ClusterAgreementTest {
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void clusterMatchesLocalSearchOnManySeeds(Network network) {
         Sweeps.inParallel(Sweeps.share(SEEDS, SEEDS + 100), network, this::assertAgreement);
     }

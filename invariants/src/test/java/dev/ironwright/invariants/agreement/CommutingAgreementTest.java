@@ -3,6 +3,7 @@ package dev.ironwright.invariants.agreement;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocol;
 import dev.ironwright.explorer.search.SleepSets;
 import dev.ironwright.explorer.tables.Tables;
@@ -23,7 +24,6 @@ import dev.ironwright.protocols.model.Model;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.Map;
 import java.util.Optional;
@@ -38,14 +38,14 @@ class CommutingAgreementTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void searchWithSleepSetsStillVisitsEveryState(Network network) {
         Sweeps.inParallel(Sweeps.range(0, SEEDS), network, CommutingAgreementTest::assertAgreement);
     }
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void resultsAreEqualWithAndWithoutSleepSets(Network network) {
         Sweeps.inParallel(
                 Sweeps.range(0, SEEDS),
@@ -77,7 +77,7 @@ class CommutingAgreementTest {
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void sleepSetsPreserveEveryStateOnManySeeds(Network network) {
         Sweeps.inParallel(
                 Sweeps.share(SEEDS, SEEDS + 2000),

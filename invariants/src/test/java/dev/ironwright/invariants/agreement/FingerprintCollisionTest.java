@@ -10,6 +10,7 @@ import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.WalkPlan;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.internal.simulation.RandomWalkSimulator;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.explorer.search.SuccessorGenerator;
@@ -25,7 +26,6 @@ import dev.ironwright.testing.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests that an exact search is correct when fingerprints are so short that most collide.
 class FingerprintCollisionTest {
@@ -34,13 +34,13 @@ class FingerprintCollisionTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void exactSearchSeparatesStatesWithEqualFingerprints(Network network) {
         Sweeps.forEach(Sweeps.range(0, 20), seed -> assertAgreement(seed, network));
     }
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void exactSearchSeparatesCollidingStatesOnSelectedSeeds(Network network) {
         Sweeps.forEach(QuickSeeds.randomProtocols(network), seed -> assertAgreement(seed, network));
     }
@@ -51,7 +51,7 @@ class FingerprintCollisionTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void shrunkTraceIsValidWhenFingerprintsCollide(Network network) {
         for (int i = 0; i < 8; i++) {
             var instance = RandomProtocols.instance(Seeds.of(i), network);

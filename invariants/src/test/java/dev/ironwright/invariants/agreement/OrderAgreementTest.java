@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.ReferenceExplorer;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
@@ -18,7 +19,6 @@ import dev.ironwright.protocols.model.Instance;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.Set;
 
@@ -30,7 +30,7 @@ class OrderAgreementTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void everySearchOrderMatchesReferenceExplorer(Network network) {
         Sweeps.inParallel(
                 Sweeps.smallProtocols(SEEDS, network),
@@ -39,7 +39,7 @@ class OrderAgreementTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void everySearchOrderMatchesReferenceExplorerOnSelectedSeeds(Network network) {
         Sweeps.inParallel(
                 QuickSeeds.randomProtocols(network), network, OrderAgreementTest::assertAgreement);
@@ -53,7 +53,7 @@ class OrderAgreementTest {
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void everySearchOrderMatchesReferenceExplorerOnManySeeds(Network network) {
         Sweeps.inParallel(Sweeps.share(0, 2000), network, OrderAgreementTest::assertAgreement);
     }

@@ -9,6 +9,7 @@ import dev.ironwright.explorer.Plan.PartialOrder;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomErrands;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.fixtures.Sweeps;
@@ -19,7 +20,6 @@ import dev.ironwright.protocols.model.Model;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ class PartialOrderAgreementTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void reductionPreservesVerdict(Network network) {
         assertTrue(countReduced(Sweeps.anchoredRange(0, SEEDS), network) > SEEDS / 20);
     }
@@ -56,7 +56,7 @@ class PartialOrderAgreementTest {
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void reductionPreservesVerdictOnManySeeds(Network network) {
         assertTrue(countReduced(Sweeps.range(SEEDS, SEEDS + 2000), network) > 2000 / 20);
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.math.Quantiles;
 
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.fixtures.Agreement;
@@ -15,7 +16,6 @@ import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.Collections;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -51,7 +51,7 @@ class RandomAgreementTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void checkerMatchesReferenceExplorerOnRotatingLargeStateSpaces(Network network) {
         Sweeps.inParallel(
                 Seeds.rotating(largeSeeds(network), 5),
@@ -61,7 +61,7 @@ class RandomAgreementTest {
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void checkerMatchesReferenceExplorerOnLargeStateSpaces(Network network) {
         var counts = new ConcurrentLinkedQueue<Long>();
         Sweeps.inParallel(
@@ -75,7 +75,7 @@ class RandomAgreementTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void checkerMatchesReferenceExplorerOnSmallStateSpaces(Network network) {
         Sweeps.inParallel(
                 Sweeps.smallProtocols(SEEDS, network),
@@ -84,7 +84,7 @@ class RandomAgreementTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void checkerMatchesReferenceExplorerOnSelectedSeeds(Network network) {
         Sweeps.inParallel(
                 QuickSeeds.randomProtocols(network),
@@ -97,7 +97,7 @@ class RandomAgreementTest {
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void checkerMatchesReferenceExplorerOnManySeeds(Network network) {
         Sweeps.inParallel(Sweeps.share(0, 2000), network, RandomAgreementTest::assertAgreement);
     }

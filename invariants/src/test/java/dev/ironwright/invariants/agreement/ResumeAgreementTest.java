@@ -16,6 +16,7 @@ import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
 import dev.ironwright.explorer.checkpoint.Manifest;
 import dev.ironwright.explorer.reference.FaultyProtocols;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.RandomSharedReceivers;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
@@ -58,7 +59,7 @@ class ResumeAgreementTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void resumedSearchMatchesUninterruptedSearchOnSelectedSeeds(Network network) {
         Sweeps.inParallel(
                 QuickSeeds.randomProtocols(network),
@@ -78,7 +79,7 @@ class ResumeAgreementTest {
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void resumedSearchMatchesUninterruptedSearchOnManySeeds(Network network) {
         Sweeps.inParallel(Sweeps.share(4, 30), network, this::assertAgreement);
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.reference.FaultyProtocols;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.Network;
@@ -16,7 +17,6 @@ import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.List;
 import java.util.Set;
@@ -35,21 +35,21 @@ class SaturationAgreementTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void saturationMatchesExplicitSearch(Network network) {
         assertSaturationAgrees(network, Sweeps.anchoredRange(0, 6), 6, MAX_STATES);
     }
 
     /// On every network, saturation completes the search of at least two models of these seeds.
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void saturationMatchesExplicitSearchOnSelectedSeeds(Network network) {
         assertSaturationAgrees(network, LongStream.of(1, 2, 4), 4, 400);
     }
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void saturationMatchesExplicitSearchOnManySeeds(Network network) {
         int minModels = Seeds.usesShare() ? 6 : 200;
         assertSaturationAgrees(

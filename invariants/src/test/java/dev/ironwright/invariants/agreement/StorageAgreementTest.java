@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Storage;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.ReferenceExplorer;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
@@ -18,7 +19,6 @@ import dev.ironwright.protocols.model.Instance;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.nio.file.Path;
 
@@ -31,21 +31,21 @@ class StorageAgreementTest {
     @TempDir Path folder;
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void everyStorageModeMatchesReferenceExplorer(Network network) {
         Sweeps.forEach(
                 Sweeps.smallProtocols(SEEDS, network), seed -> assertAgreement(seed, network));
     }
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void everyStorageModeMatchesReferenceExplorerOnSelectedSeeds(Network network) {
         Sweeps.forEach(QuickSeeds.randomProtocols(network), seed -> assertAgreement(seed, network));
     }
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void everyStorageModeMatchesReferenceExplorerOnManySeeds(Network network) {
         Sweeps.forEach(Sweeps.share(0, 2000), seed -> assertAgreement(seed, network));
     }

@@ -13,6 +13,7 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Storage;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.RandomSharedReceivers;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
@@ -152,7 +153,7 @@ class SuccessorPathsTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void evictingAllRowsInEveryLevelPreservesResults(Network network) {
         long evictions =
                 Sweeps.smallProtocols(SEEDS / 2, network)
@@ -258,7 +259,7 @@ class SuccessorPathsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void switchingStepCacheOnAndOffPreservesResultsOnSelectedSeeds(Network network) {
         var runs = compare(QuickSeeds.randomProtocols(network), network, Optimizations.SWITCHING);
 
@@ -349,7 +350,7 @@ class SuccessorPathsTest {
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void everySuccessorGeneratorMatchesUnoptimizedSearchOnManySeeds(Network network) {
         for (var mode :
                 List.of(Optimizations.EAGER, Optimizations.DIRECT, Optimizations.SWITCHING)) {

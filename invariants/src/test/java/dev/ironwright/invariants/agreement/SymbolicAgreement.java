@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.agreement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.collect.ImmutableSet;
 
@@ -13,6 +14,7 @@ import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.invariants.fixtures.TraceValidator;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.MistakeException;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +30,15 @@ final class SymbolicAgreement {
 
     private SymbolicAgreement() {}
 
-    /// Returns the report of the symbolic search, or empty if the model has too many states.
+    /// Returns the report of the symbolic search, or empty if the model has too many states or
+    /// must be rejected.
     static Optional<Report> assertAgreement(Instance instance, Plan plan, long maxStates) {
+        if (instance.setup().breaksConnections()) {
+            assertThrows(
+                    MistakeException.class,
+                    () -> Agreement.check(instance, plan.withOrder(Order.SYMBOLIC)));
+            return Optional.empty();
+        }
         var bounded =
                 plan.withMaxStates(maxStates).withMaxDepth(Math.min(plan.maxDepth(), MAX_DEPTH));
         var expected = Agreement.check(instance, bounded.withWorkers(1));

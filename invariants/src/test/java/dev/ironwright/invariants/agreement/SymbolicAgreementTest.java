@@ -3,6 +3,7 @@ package dev.ironwright.invariants.agreement;
 import static dev.ironwright.invariants.agreement.SymbolicAgreement.assertAgreement;
 
 import dev.ironwright.explorer.reference.FaultyProtocols;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.invariants.RandomGossip;
 import dev.ironwright.invariants.fixtures.QuickSeeds;
@@ -11,14 +12,13 @@ import dev.ironwright.protocols.Network;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compares symbolic search with explicit search on random models.
 class SymbolicAgreementTest {
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void symbolicSearchByLevelsMatchesExplicitSearch(Network network) {
         Sweeps.inParallel(
                 Sweeps.smallProtocols(4, network),
@@ -27,7 +27,7 @@ class SymbolicAgreementTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void symbolicSearchByLevelsMatchesExplicitSearchOnSelectedSeeds(Network network) {
         Sweeps.inParallel(
                 QuickSeeds.randomProtocols(network),
@@ -37,7 +37,7 @@ class SymbolicAgreementTest {
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void symbolicSearchByLevelsMatchesExplicitSearchOnManySeeds(Network network) {
         Sweeps.inParallel(Sweeps.share(0, 200), network, SymbolicAgreementTest::assertLevelsAgree);
     }

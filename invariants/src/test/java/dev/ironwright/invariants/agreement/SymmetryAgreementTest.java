@@ -10,6 +10,8 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Storage;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.explorer.reference.ConnectedProtocol;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.Orbits;
 import dev.ironwright.explorer.reference.RandomTeam;
 import dev.ironwright.explorer.reference.RandomTeam.FaultKind;
@@ -78,7 +80,10 @@ class SymmetryAgreementTest {
         var kinds = EnumSet.complementOf(EnumSet.of(FaultKind.NONE)).stream().toList();
         var faultKind = kinds.get(Math.floorMod(seed, kinds.size()));
         return team(
-                faultKind == FaultKind.TIME ? WITH_CLOCKS : TEAM,
+                ConnectedProtocol.adapt(
+                        faultKind == FaultKind.TIME ? WITH_CLOCKS : TEAM,
+                        new RandomTeam(),
+                        network),
                 seed,
                 network,
                 asymmetryRarity,
@@ -97,7 +102,7 @@ class SymmetryAgreementTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void reductionVisitsOneStatePerOrbit(Network network) {
         Sweeps.inParallel(
                 smallSeeds(SEEDS / 2, seed -> team(seed, network, 0)),
@@ -111,7 +116,8 @@ class SymmetryAgreementTest {
         "UNORDERED, 3, 8, 1",
         "UNORDERED_LOSSY, 7, 6, 0",
         "ORDERED, 1, 8, 1",
-        "ORDERED_LOSSY, 7, 6, 0"
+        "ORDERED_LOSSY, 7, 6, 0",
+        "CONNECTIONS, 1, 6, 1"
     })
     void reductionVisitsOneStatePerOrbitOnSelectedSeeds(
             Network network, long plain, long faulty, long asymmetric) {
@@ -134,7 +140,7 @@ class SymmetryAgreementTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void asymmetricProtocolsAreRejected(Network network) {
         long rejected =
                 Sweeps.count(
@@ -146,7 +152,7 @@ class SymmetryAgreementTest {
     /// In eager mode, all workers take part in the symmetry check of every level.
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void severalWorkersCheckTheSameStepsAsOne(Network network) {
         var plan =
                 Plan.DEFAULT.withSymmetry(Plan.Symmetry.ON).withOptimizations(Optimizations.EAGER);
@@ -229,7 +235,7 @@ class SymmetryAgreementTest {
     /// partial-order reduction if the model is asymmetric.
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void automaticallyChosenReductionPreservesVerdict(Network network) {
         // Over an ordered lossy network, partial-order reduction needs the deadlock check off.
         var plans =

@@ -3,6 +3,7 @@ package dev.ironwright.invariants.agreement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocol;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.fixtures.Agreement;
@@ -13,7 +14,6 @@ import dev.ironwright.protocols.model.Model;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.List;
 import java.util.Map;
@@ -103,14 +103,14 @@ class WorkersTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void resultsAreIndependentOfWorkerCountWhileSharedCachesGrow(Network network) {
         assertSameForAnyWorkerCount(crowd("12", network), 3);
         assertSameForAnyWorkerCount(crowd("6", network), 4);
     }
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void resultsAreIndependentOfWorkerCountInASmallModel(Network network) {
         assertSameForAnyWorkerCount(crowd("6", network), 3);
     }
@@ -124,7 +124,7 @@ class WorkersTest {
     /// Broken by thousands of states of one level, so that every worker finds it at once.
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void simultaneousViolationsGiveSameVerdictForAnyWorkerCount(Network network) {
         var model = Model.of(Crowd.class).claiming(List.of("NobodyHears"));
         var instance = model.within(Map.of(), Optional.of(network));
@@ -135,7 +135,7 @@ class WorkersTest {
     /// Searches each model to the last level before it exceeds 5,000 states.
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void resultsAreIndependentOfWorkerCountOnRandomProtocols(Network network) {
         var probe =
                 Plan.DEFAULT
@@ -155,7 +155,7 @@ class WorkersTest {
     /// Some of these 150 models exceed 100,000 states at depth 4, so this does not fit into a CI job.
     @Tag("stress")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void resultsAreIndependentOfWorkerCountOnLargeStateSpaces(Network network) {
         Sweeps.forEach(
                 Sweeps.share(100, 130),

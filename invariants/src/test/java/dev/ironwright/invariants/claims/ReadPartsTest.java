@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.primitives.ImmutableIntArray;
 
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.search.Monitor;
@@ -21,7 +22,6 @@ import dev.ironwright.testing.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -59,7 +59,7 @@ class ReadPartsTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void randomClaimsGiveTheSameResultsWithAndWithoutReadTracking(Network network) {
         Sweeps.inParallel(
                 LongStream.range(Seeds.of(0), Seeds.of(25)),

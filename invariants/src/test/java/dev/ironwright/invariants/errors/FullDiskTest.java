@@ -14,6 +14,7 @@ import dev.ironwright.explorer.Checkpoints.Origin;
 import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.Verdict.Limit;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.fixtures.SavedSearch;
 import dev.ironwright.invariants.fixtures.TraceValidator;
@@ -23,7 +24,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ class FullDiskTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void searchStoppedByFullDiskResumesOnLargerDisk(Network network) throws IOException {
         var identity = network.ordered() ? Identity.EXACT : Identity.FINGERPRINT;
         var search = SavedSearch.over(network, identity);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.fixtures.Sweeps;
@@ -21,7 +22,6 @@ import dev.ironwright.protocols.model.Instance;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ class ReductionTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void everyInterleavingReducesToSequenceOfAtomicSteps(Network network) {
         assertTrue(
                 Sweeps.count(Sweeps.anchoredRange(0, 120), seed -> checkReduction(seed, network))
@@ -47,7 +47,7 @@ class ReductionTest {
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void everyInterleavingReducesToSequenceOfAtomicStepsOnManySeeds(Network network) {
         Sweeps.forEach(Sweeps.share(120, 5_000), seed -> checkReduction(seed, network));
     }
@@ -192,7 +192,7 @@ class ReductionTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void logIsRejectedWhenReceiveIsSwappedWithLaterEventOfSameStep(Network network) {
         long logs =
                 Sweeps.count(

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.reference.FaultyProtocols;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.RandomSharedReceivers;
 import dev.ironwright.explorer.search.SuccessorGenerator;
@@ -29,7 +30,7 @@ class ScenarioWriterTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void writtenScenarioReplaysToTheSameTrace(Network network) {
         Sweeps.forEach(
                 Sweeps.range(0, PROTOCOLS),
@@ -58,7 +59,7 @@ class ScenarioWriterTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void writtenScenarioOmitsTheSharedComponentOfReceivingSteps(Network network) {
         Sweeps.forEach(
                 Sweeps.range(0, 3),

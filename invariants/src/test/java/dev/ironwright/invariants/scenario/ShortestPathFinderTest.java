@@ -10,6 +10,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress.Listener;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.Checker;
@@ -21,7 +22,6 @@ import dev.ironwright.protocols.model.Instance;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.List;
 
@@ -133,7 +133,7 @@ class ShortestPathFinderTest {
     /// Compares the path length with the checker's counterexample on random protocols.
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void pathFromInitialStateIsAsShortAsCounterexample(Network network) {
         long compared =
                 Sweeps.count(

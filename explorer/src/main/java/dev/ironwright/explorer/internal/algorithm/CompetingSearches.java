@@ -179,6 +179,7 @@ final class CompetingSearches implements SearchAlgorithm {
         var instance = context.transitionTables().instance();
         if (allowance.totalWork() < workAtNextSymbolicTrial
                 || instance.hosts().size() > SymbolicSearch.MAX_HOSTS
+                || instance.setup().breaksConnections()
                 || context.control().stopped()) {
             return;
         }

@@ -79,6 +79,13 @@ final class SymbolicSearch implements SearchAlgorithm {
                             .formatted(MAX_HOSTS, transitionTables.hosts()),
                     "Lower the number of hosts, or use --search breadth-first.");
         }
+        // An effect on the sender's level cannot depend on whether the receiver is down.
+        if (transitionTables.instance().setup().breaksConnections()) {
+            throw Mistake.malformed(
+                    transitionTables.instance().model().type(),
+                    "symbolic search does not support crashes and resets on connections",
+                    "Use --search breadth-first.");
+        }
         limits = new SearchLimits(context, this::distinctStateCount, () -> 0);
         pool = new WorkerPool(transitionTables, context.plan(), () -> {});
         hostOrders = new HostOrderSelector(context, pool, this::throwIfLimitReached);

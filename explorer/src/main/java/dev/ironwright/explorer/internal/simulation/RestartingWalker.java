@@ -64,7 +64,7 @@ final class RestartingWalker extends Walker {
         return node == null ? new PathBuilder.StatePath(List.of(), List.of()) : node.replay(tables);
     }
 
-    /// Sets whether the walks avoid crashes and partitions.
+    /// Sets whether the walks avoid crashes, partitions and resets.
     void setFaultFree(boolean isFaultFree) {
         this.isFaultFree = isFaultFree;
     }
@@ -131,7 +131,10 @@ final class RestartingWalker extends Walker {
         var result = new double[count];
         for (int i = 0; i < count; i++) {
             var step = choices.event(i).step();
-            if (isFaultFree && (step instanceof Step.Crash || step instanceof Step.Partition)) {
+            if (isFaultFree
+                    && (step instanceof Step.Crash
+                            || step instanceof Step.Partition
+                            || step instanceof Step.Reset)) {
                 continue;
             }
             double weight = weights.weigh(choices.event(i), isFirstState);

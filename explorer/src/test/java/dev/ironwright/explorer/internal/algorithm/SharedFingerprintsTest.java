@@ -10,6 +10,7 @@ import dev.ironwright.explorer.Storage;
 import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.internal.trace.PathBuilder;
 import dev.ironwright.explorer.internal.trace.PredecessorLookup;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.rows.Moves;
 import dev.ironwright.explorer.search.DefaultMonitor;
@@ -22,7 +23,6 @@ import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Network;
 
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.List;
 
@@ -38,7 +38,7 @@ class SharedFingerprintsTest {
     private record NoClaims() implements DefaultMonitor {}
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void truncatedFingerprintsMergeStatesUnlessSearchIsExact(Network network) {
         var tables = new Tables(RandomProtocols.instance(103, network));
         long exact = distinct(tables, EXACT, StateReduction.of(context(tables, EXACT)));

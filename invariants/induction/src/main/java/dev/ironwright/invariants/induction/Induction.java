@@ -6,10 +6,12 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
+import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.induction.inference.InferenceRequest;
 import dev.ironwright.invariants.induction.inference.InvariantInferrer;
 import dev.ironwright.invariants.induction.lemma.LemmaFinder;
+import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.List;
@@ -46,6 +48,7 @@ public final class Induction {
     @CheckReturnValue
     public static InductionReport decide(
             Instance instance, InductionRequest request, Control control, Listener listener) {
+        rejectFaultyConnections(instance);
         var budget = new TimeBudget(request.limits(), control);
         var slicedInstance =
                 new ModelSlicer(instance)
@@ -73,6 +76,7 @@ public final class Induction {
             InferenceRequest request,
             Control control,
             Consumer<String> progressListener) {
+        rejectFaultyConnections(instance);
         var budget = new TimeBudget(request.limits(), control);
         var slicedInstance =
                 new ModelSlicer(instance).sliceTo(request.propertyNames(), List.of(), false);
@@ -85,5 +89,16 @@ public final class Induction {
                         progressListener);
         HangGuard.runWithWatchdog(Plan.DEFAULT.stepTime(), budget, inferrer::run);
         return inferrer.bestOutcomeSoFar();
+    }
+
+    /// Induction ignores the order of packets, without which a lost suffix has no meaning.
+    private static void rejectFaultyConnections(Instance instance) {
+        var setup = instance.setup();
+        if (setup.breaksConnections()
+                || setup.network() == Network.CONNECTIONS && setup.faults().partitions() > 0) {
+            throw new InductionException(
+                    "the model has faults on connections, which induction does not support; use"
+                            + " prove");
+        }
     }
 }

@@ -8,6 +8,7 @@ import com.google.common.collect.Iterables;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
@@ -45,7 +46,7 @@ class InductionAgreementTest {
             List.of("Pair", "Lies", "LiesBeside", "FewAtOnce", "Parts");
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void solverAgreesWithBruteForceOnRandomModels(Network network) {
         seeds(0, 3).forEach(seed -> assertAgreement(seed, network));
     }
@@ -71,7 +72,7 @@ class InductionAgreementTest {
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "CONNECTIONS", mode = EnumSource.Mode.EXCLUDE)
     void solverAgreesWithBruteForceOnManyModelsWithFaults(Network network) {
         Seeds.share(5, 200)
                 .mapToLong(Seeds::of)
@@ -112,7 +113,7 @@ class InductionAgreementTest {
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void solverAgreesWithBruteForceOnManyRandomModels(Network network) {
         Seeds.share(3, 500).mapToLong(Seeds::of).forEach(seed -> assertAgreement(seed, network));
     }

@@ -128,7 +128,12 @@ record OverviewStep(
             case Step.Crash it -> Optional.of(it.host());
             case Step.Restart it -> Optional.of(it.host());
             case Step.Tick it -> Optional.of(it.host());
-            case Step.Shared _, Step.Drop _, Step.Duplicate _, Step.Partition _, Step.Heal _ ->
+            case Step.Shared _,
+                    Step.Drop _,
+                    Step.Duplicate _,
+                    Step.Partition _,
+                    Step.Heal _,
+                    Step.Reset _ ->
                     Optional.empty();
         };
     }

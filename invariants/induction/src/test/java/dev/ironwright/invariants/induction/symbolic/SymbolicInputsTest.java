@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.invariants.induction.Induction;
 import dev.ironwright.invariants.induction.InductionRequest;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
@@ -38,7 +39,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -179,14 +179,14 @@ class SymbolicInputsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void formulasAgreeWithRandomPrograms(Network network) {
         assertAgreement(network, 40);
     }
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @NetworksWithoutConnections
     void formulasAgreeWithManyRandomPrograms(Network network) {
         assertAgreement(network, 1_500);
     }

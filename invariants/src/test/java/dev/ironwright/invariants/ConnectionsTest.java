@@ -1,0 +1,144 @@
+package dev.ironwright.invariants;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Order;
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.invariants.fixtures.Agreement;
+import dev.ironwright.invariants.fixtures.UpdateStream;
+import dev.ironwright.invariants.liveness.LivenessChecker;
+import dev.ironwright.invariants.scenario.Scenario;
+import dev.ironwright.invariants.scenario.ScenarioReplayer;
+import dev.ironwright.protocols.ConnectionReset;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.model.MistakeException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+
+/// The rules of the network of connections.
+class ConnectionsTest {
+
+    private static final Plan PLAN = Plan.DEFAULT.withWorkers(1);
+
+    @ParameterizedTest
+    @CsvSource({
+        "partitions=2, NoGap, holds",
+        "partitions=1 network=ORDERED, NoGap, violated",
+        "resets=1, NoGap, violated",
+        "primaryCrashes=1, NoGap, violated",
+        "backupCrashes=1, NoGap, violated",
+        "resets=1 partitions=1, NoSilentGap, holds",
+        "primaryCrashes=1 backupCrashes=1, NoSilentGap, holds",
+        "resets=2 resends=true capacity=1, NoSilentGap, holds",
+        "drops=1 network=ORDERED, NoSilentGap, violated"
+    })
+    void gapOccursOnlyAtAReportedReset(String settings, String claim, String verdict) {
+        var instance = UpdateStream.with(settings).claiming(List.of(claim));
+        assertEquals(verdict, Agreement.on(instance, PLAN).verdict());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "primaryCrashes=1 network=ORDERED, holds",
+        "primaryCrashes=1, liveness",
+        "primaryCrashes=1 resends=true, liveness",
+        "primaryCrashes=1 resends=true restarts=true, holds",
+        "backupCrashes=1 restarts=true, liveness",
+        "backupCrashes=1 resends=true restarts=true, holds",
+        "partitions=1, holds",
+        "resets=1, liveness",
+        "resets=2 resends=true, holds"
+    })
+    void writtenUpdateSurvivesOnlyIfItIsResent(String settings, String verdict) {
+        var instance = UpdateStream.with(settings).claiming(List.of("WrittenSurvives"));
+        var result = LivenessChecker.check(instance, PLAN, new Control(), _ -> {});
+        assertEquals(verdict, result.claimResults().getFirst().verdict().label());
+    }
+
+    @Test
+    void resetLosesASuffixAndIsReportedAtTheGap() {
+        assertReplays(
+                "resets=1",
+                """
+                primary0: Write
+                primary0: Write
+                check: not enabled lose: primary0 -> backup0 Update[number=2]
+                reset: primary0 backup0
+                check: not enabled reset: backup0 primary0
+                primary0: Write
+                check: not enabled lose: primary0 -> backup0 Update[number=1] because a connection loses only the packet that directly precedes a reset
+                check: not enabled lose: primary0 -> backup0 Update[number=3]
+                check: not enabled lose: primary0 -> backup0 ConnectionReset
+                lose: primary0 -> backup0 Update[number=2]
+                check: not enabled backup0: Notice
+                backup0: Apply <- primary0 Update[number=1]
+                check: not enabled backup0: Apply
+                backup0: Notice
+                backup0: Apply <- primary0 Update[number=3]
+                primary0: Resend <- backup0 ConnectionReset
+                """);
+    }
+
+    @Test
+    void crashedHostLosesItsIncomingPacketsAndBlocksNoSender() {
+        assertReplays(
+                "backupCrashes=1 capacity=1",
+                """
+                primary0: Write
+                check: not enabled primary0: Write
+                crash: backup0
+                primary0: Resend
+                primary0: Write
+                check: network has no Update
+                restart: backup0
+                primary0: Write
+                primary0: Resend
+                backup0: Notice
+                backup0: Apply <- primary0 Update[number=3]
+                """);
+    }
+
+    private static void assertReplays(String settings, String steps) {
+        var scenario = Scenario.parse("steps.scenario", "Steps\nmodel: steps\n\n" + steps);
+        var replayer =
+                new ScenarioReplayer(UpdateStream.with(settings).claiming(List.of("NoSilentGap")));
+        assertEquals(List.of(), replayer.replay(scenario).failureMessages());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"drops=1, allows drops", "resets=1 network=ORDERED, has no connections"})
+    void faultOfAnotherNetworkIsRejected(String settings, String message) {
+        var thrown = assertThrows(MistakeException.class, () -> UpdateStream.with(settings));
+        assertTrue(thrown.mistake().what().contains(message), thrown::toString);
+    }
+
+    @Test
+    void modelCannotSendAMarker() {
+        var peer = new HostId("backup", 0);
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> Outcome.to(0).send(peer, new ConnectionReset()));
+    }
+
+    @Test
+    void symbolicSearchSupportsOnlyPartitions() {
+        var plan = PLAN.withOrder(Order.SYMBOLIC);
+        var partitioned = UpdateStream.with("partitions=1").claiming(List.of("NoGap"));
+        assertEquals(
+                Agreement.on(partitioned, PLAN).distinct(),
+                Agreement.check(partitioned, plan).census().distinct());
+        var thrown =
+                assertThrows(
+                        MistakeException.class,
+                        () -> Agreement.check(UpdateStream.with("resets=1"), plan));
+        assertTrue(thrown.mistake().what().contains("on connections"), thrown::toString);
+    }
+}
