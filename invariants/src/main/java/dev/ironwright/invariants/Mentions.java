@@ -79,8 +79,7 @@ public final class Mentions {
                 .shared()
                 .forEach(value -> addUnmentionedFields(value.getClass(), unmentionedNames));
         instance.setup()
-                .ghost()
-                .ifPresent(value -> addUnmentionedFields(value.getClass(), unmentionedNames));
+                .ghosts().forEach(value -> addUnmentionedFields(value.getClass(), unmentionedNames));
         addUnmentionedMessages(instance, unmentionedNames);
         addUnmentionedFields(instance.bounds().getClass(), "Bounds", unmentionedNames);
         return List.copyOf(unmentionedNames);

@@ -7,6 +7,7 @@ import java.util.Optional;
 /// read.
 ///
 /// Actions cannot access it, and generated code omits it. Declare it with [Setup#ghost(Ghost)].
+/// A model may have several ghosts, and a [HostGhost] also reads the state of the acting host.
 ///
 /// @param <G> the implementing record
 public interface Ghost<G extends Ghost<G>> {

@@ -23,14 +23,15 @@ import java.util.stream.Stream;
 ///
 /// Repeating a setting causes a warning, and has this effect:
 ///
-/// - A second `over`, `shared`, `ghost` or `clocks` replaces the first.
+/// - A second `over`, `shared` or `clocks` replaces the first, as does a second `ghost` of the same
+///   class.
 /// - A second `clients` or `programs` is ignored.
 /// - A second `faults` adds to the first, and a positive budget replaces the earlier budget of
 ///   that fault, even a higher one. Call [#withoutFaults] first to replace all faults.
 /// - Partitions of other kinds are added, and all kinds share the larger budget.
 ///
 /// @param shared the possible initial values of the shared variables; empty if there are none
-/// @param ghost the initial ghost variables, if any
+/// @param ghost the initial ghost variables, if any; see [#ghosts]
 /// @param agreements conditions that restrict the combinations of initial states
 /// @param assumptions all other declarations, such as symmetry, fairness and faults
 public record Setup(
@@ -193,14 +194,19 @@ public record Setup(
         return assumptions.contains(new MayStop());
     }
 
-    /// Declares ghost variables and their initial value.
-    public Setup ghost(Ghost<?> initialGhost) {
-        RepeatedSettings.reportIfReplaced(ghost.isPresent(), "ghost");
-        return new Setup(
-                roles, network, shared, Optional.of(initialGhost), agreements, assumptions);
-    }
+    /// Declares a ghost and its initial value. Call it once for each class of ghost.
+public Setup ghost(Ghost<?> initialGhost) {
+var all = new ArrayList<>(ghosts());
+for (var added : Ghosts.in(initialGhost)) {
+RepeatedSettings.reportIfReplaced(all.removeIf(it -> it.getClass() == added.getClass()), "ghost");
+all.add(added);
+}
+return new Setup(roles, network, shared, Ghosts.of(all), agreements, assumptions); }
 
-    /// Removes the ghost variables, for a check in which no claim reads them.
+/// Returns the initial value of each ghost.
+public List<Ghost<?>> ghosts() { return ghost.map(Ghosts::in).orElse(List.of()); }
+
+    /// Removes all ghosts, for a check in which no claim reads them.
     public Setup withoutGhost() {
         return new Setup(roles, network, shared, Optional.empty(), agreements, assumptions);
     }

@@ -172,8 +172,7 @@ class SingleStepsTest {
                 var ghost =
                         state.ghost()
                                 .map(it ->
-                                        SingleSteps.ghostAfter(
-                                                instance, (Ghost<?>) it, effect.step()));
+                                        SingleSteps.ghostAfter(instance.setup().ghost().orElseThrow(), it, effect.step(), host.state(), effect.next()));
                 results.add(new Result(effect.step(), effect.next(), shared, ghost));
             }
         }

@@ -47,7 +47,7 @@ public final class SymmetryScan {
         this.instance = instance;
         this.specifications = specifications;
         var roots = ModelClassIndex.rootClassNames(instance.model());
-        instance.setup().ghost().ifPresent(it -> roots.add(ClassFiles.internalName(it.getClass())));
+        instance.setup().ghosts().forEach(it -> roots.add(ClassFiles.internalName(it.getClass())));
         specifications.values().stream()
                 .flatMap(List::stream)
                 .forEach(it -> roots.addAll(ModelClassIndex.rootClassNames(it.model())));

@@ -68,7 +68,7 @@ final class ClaimReadSet {
 
     private void addStateChangeReads(Class<?> stateType) {
         addHostsOfRole(stateType);
-        readsGhostVariables |= instance.setup().ghost().filter(stateType::isInstance).isPresent();
+        readsGhostVariables |= instance.setup().ghosts().stream().anyMatch(stateType::isInstance);
     }
 
     private void addHostsOfRole(Class<?> stateType) {

@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.partialorder;
 
+import dev.ironwright.protocols.Ghosts;
 import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.explorer.Step;
@@ -290,15 +291,16 @@ final class LocalGraphBuilder {
             return; // Stuttering steps are not part of the graph.
         }
         int actionIndex = instance.actions().indexOf(actionTransition.action);
-        transitions.add(
-                new LocalStepOutcomes.LocalTransition(
-                        requireKnownId(
-                                hostDataByIndex.get(hostIndex).idsByState,
-                                actionTransition.transition.next()),
+        var idsByState = hostDataByIndex.get(hostIndex).idsByState;
+int nextStateId = requireKnownId(idsByState, actionTransition.transition.next());
+var label = ImmutableIntArray.builder().add(actionIndex).addAll(sentPacketIds);
+if (observedByGhost && Ghosts.readHostState(instance.setup())) {
+// Another step of the host then changes what the ghost observes of this one.
+label.add(requireKnownId(idsByState, state)).add(nextStateId);
+}
+transitions.add(new LocalStepOutcomes.LocalTransition(nextStateId,
                         sendCanonicalizer.canonicalize(IntStream.of(sentPacketIds)),
-                        ImmutableIntArray.copyOf(
-                                IntStream.concat(
-                                        IntStream.of(actionIndex), IntStream.of(sentPacketIds))),
+                        label.build(),
                         observedByGhost));
     }
 

@@ -1,5 +1,7 @@
 package dev.ironwright.explorer.steps;
 
+import dev.ironwright.protocols.Ghosts;
+import dev.ironwright.protocols.Change;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.At;
@@ -91,15 +93,13 @@ public final class SingleSteps {
     }
 
     /// Returns the ghost variables after a step.
-    public static Object ghostAfter(Instance instance, Ghost<?> ghost, Step step) {
+///
+/// @param before the state of the acting host, which becomes `after`
+    public static Object ghostAfter(Object initial, Object ghost, Step step, Object before, Object after) {
         if (!(step instanceof Step.Taken taken)) {
             return ghost;
         }
-        var hostStep = ModelInvoker.toHostStep(taken);
-        // As in a search, the initial value decides which steps are observed.
-        return instance.setup().ghost().orElseThrow().sees(hostStep)
-                ? ghost.after(hostStep)
-                : ghost;
+        return Ghosts.updated(initial, ghost, ModelInvoker.toHostStep(taken), new Change<>(taken.host(), before, after));
     }
 
     private static Inbox<?> inboxOf(

@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.tables;
 
+import dev.ironwright.protocols.Ghosts;
 import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.explorer.Step;
@@ -77,7 +78,7 @@ final class GhostSymmetryCheck {
         int nextPermutedGhostId = ghostTable.ghostIdAfter(permutedGhostId, permutedEvent);
         if (swap.images().id(ghostSlot, nextGhostId) != nextPermutedGhostId) {
             throw AsymmetryErrors.createMismatchError(
-                    ghostTable.value(update.ghostId).getClass(),
+                    differingClass(ghostTable.value(swap.images().id(ghostSlot, nextGhostId)), ghostTable.value(nextPermutedGhostId)),
                     "ghost variables treat interchangeable hosts or values differently",
                     swap.words(),
                     describeUpdate(update.ghostId, update.event, nextGhostId),
@@ -85,7 +86,12 @@ final class GhostSymmetryCheck {
         }
     }
 
-    private String describeUpdate(int ghostId, Event event, int nextGhostId) {
+    private static Class<?> differingClass(Object expected, Object actual) {
+var ghosts = Ghosts.in(actual);
+return ghosts.stream().filter(it -> !Ghosts.in(expected).contains(it)).findFirst().orElse(ghosts.getFirst()).getClass();
+}
+
+private String describeUpdate(int ghostId, Event event, int nextGhostId) {
         var ghostTable = transitionTables.ghostTable();
         var stepText =
                 switch (event.step()) {

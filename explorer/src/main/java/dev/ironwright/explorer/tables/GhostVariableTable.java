@@ -1,5 +1,9 @@
 package dev.ironwright.explorer.tables;
 
+import com.google.common.base.Equivalence;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.Change;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.ids.Interner;
 import dev.ironwright.explorer.ids.PairMap;
@@ -21,7 +25,8 @@ final class GhostVariableTable {
     private final boolean isCachingEnabled;
     private final ModelInvoker invoker;
     private final Optional<Ghost<?>> initialGhost;
-    private final Interner ghostInterner;
+    private final boolean readsHostState;
+private final Interner ghostInterner;
     private final PairMap nextGhostIds = new PairMap();
     private final Journal journal;
     private final Map<Integer, Event> eventsById = new HashMap<>();
@@ -38,6 +43,7 @@ final class GhostVariableTable {
         this.journal = journal;
         this.invoker = invoker;
         this.initialGhost = initialGhost;
+readsHostState = Ghosts.readHostState(transitionTables.instance().setup());
         ghostInterner = new Interner("ghost", transitionTables.equivalence());
     }
 
@@ -65,7 +71,13 @@ final class GhostVariableTable {
         return Objects.requireNonNull(eventsById.get(eventId));
     }
 
-    Interner interner() {
+    /// Returns the acting host's next state if a ghost reads it. Otherwise an event omits it, so
+/// that it does not retain a copy of an interned state.
+Optional<Object> observedResult(Outcome.Move<?> move) {
+return readsHostState ? Optional.of(move.next()) : Optional.empty();
+}
+
+Interner interner() {
         return ghostInterner;
     }
 
@@ -104,7 +116,7 @@ final class GhostVariableTable {
             }
             int nextGhostId =
                     switch (event.step()) {
-                        case Step.Taken actionStep -> ghostIdAfter(ghostId, actionStep);
+                        case Step.Taken actionStep -> ghostIdAfter(ghostId, actionStep, event);
                         case Step.Shared _, Step.Environmental _ -> ghostId;
                     };
             if (cachedId == PairMap.ABSENT) {
@@ -121,19 +133,18 @@ final class GhostVariableTable {
         }
     }
 
-    private int ghostIdAfter(int ghostId, Step.Taken actionStep) {
-        return initialGhost.isPresent() && invoker.sees(initialGhost.get(), actionStep)
-                ? applyStep((Ghost<?>) ghostInterner.value(ghostId), actionStep)
-                : ghostId;
-    }
-
-    private int applyStep(Ghost<?> ghost, Step.Taken actionStep) {
-        try {
-            return ghostInterner.id(invoker.observe(ghost, actionStep));
+    private int ghostIdAfter(int ghostId, Step.Taken actionStep, Event event) {
+if (initialGhost.isEmpty()) { return ghostId; }
+var before = event.moved().orElseThrow();
+var host = new Change<>(actionStep.host(), before, readsHostState ? event.next().orElseThrow() : before);
+var ghost = ghostInterner.value(ghostId);
+try {
+var next = invoker.observe(initialGhost.get(), ghost, actionStep, host);
+return Equivalence.identity().equivalent(next, ghost) ? ghostId : ghostInterner.id(next);
         } catch (MistakeException e) {
             var errorSite =
                     e.mistake().site().member().isEmpty()
-                            ? Mistake.Site.of(ghost.getClass(), "after")
+                            ? Mistake.Site.of(Ghosts.in(ghost).getFirst().getClass(), "after")
                             : e.mistake().site();
             throw new MistakeException(
                     new Mistake(

@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.reference;
 
+import dev.ironwright.protocols.Ghosts;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 
@@ -259,7 +260,7 @@ public final class Claims {
                             .toList();
             case Component.Changes(var state) -> changes(state, before, after);
             case Component.SharedVariables _ -> after.shared().stream().toList();
-            case Component.GhostVariables _ -> after.ghost().stream().toList();
+            case Component.GhostVariables(var type) -> after.ghost().map(it -> Ghosts.select(it, type)).stream().toList();
             case Component.TheEnvironment _ ->
                     List.of(
                             instance.setup().faults().happen()
@@ -298,11 +299,9 @@ public final class Claims {
                         changes.add(
                                 new Change<>(
                                         new HostId("shared", 0), before.shared().get(), shared)));
-        after.ghost()
-                .filter(type::isInstance)
-                .ifPresent(ghost ->
+        after.ghost().stream().flatMap(it -> Ghosts.in(it).stream()).filter(type::isInstance).forEach(ghost ->
                         changes.add(
-                                new Change<>(new HostId("ghost", 0), before.ghost().get(), ghost)));
+                                new Change<>(new HostId("ghost", 0), Ghosts.select(before.ghost().get(), type), ghost)));
         return changes;
     }
 }

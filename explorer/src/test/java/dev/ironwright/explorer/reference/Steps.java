@@ -1,5 +1,7 @@
 package dev.ironwright.explorer.reference;
 
+import dev.ironwright.protocols.HostGhost;
+import dev.ironwright.protocols.Ghosts;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
 
@@ -336,10 +338,11 @@ public final class Steps {
         var step = alternative.step;
         var wire = invocation.received().map(state.wire()::without).orElse(state.wire());
         var hostStep = new HostStep(step.host(), step.action(), step.received(), step.sent());
+var change = new Change<Object>(step.host(), state.hosts().get(invocation.host), alternative.move.next());
         var next =
                 state.with(invocation.host, alternative.move.next())
                         .with(wire.with(step.sent()))
-                        .withGhost(state.ghost().map(ghost -> updateGhost(ghost, hostStep)));
+                        .withGhost(state.ghost().map(ghost -> updateGhost(instance.setup().ghost().orElseThrow(), ghost, hostStep, change)));
         return alternative
                 .move
                 .shared()
@@ -394,9 +397,15 @@ public final class Steps {
         return all;
     }
 
-    private Ghost<?> updateGhost(Ghost<?> ghost, HostStep step) {
-        boolean sees = instance.setup().ghost().orElseThrow().sees(step);
-        return sees ? ghost.after(step) : ghost;
+    @SuppressWarnings({"unchecked", "rawtypes"})
+private static Ghost<?> updateGhost(Ghost<?> initial, Ghost<?> ghost, HostStep step, Change<Object> host) {
+if (ghost instanceof Ghosts(var all)) {
+var next = new ArrayList<Ghost<?>>();
+for (int i = 0; i < all.size(); i++) { next.add(updateGhost(((Ghosts) initial).all().get(i), all.get(i), step, host)); }
+return new Ghosts(next);
+}
+if (!initial.sees(step)) { return ghost; }
+return ghost instanceof HostGhost reader && Ghosts.observedState(ghost.getClass()).orElseThrow().isInstance(host.before()) ? reader.after(step, host) : ghost.after(step);
     }
 
     private List<Packet<?>> sent(int host, Outcome.Move<?> move) {

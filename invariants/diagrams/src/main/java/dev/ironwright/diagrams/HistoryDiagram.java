@@ -1,5 +1,6 @@
 package dev.ironwright.diagrams;
 
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.BrokenClaim;
@@ -71,6 +72,7 @@ public record HistoryDiagram(int clientCount, int eventCount, List<Operation> op
     private static Optional<History> findHistory(Object ghost) {
         return switch (ghost) {
             case History history -> Optional.of(history);
+case Ghosts(var all) -> all.stream().flatMap(it -> findHistory(it).stream()).findFirst();
             case Record record ->
                     Records.components(record.getClass()).stream()
                             .flatMap(component ->

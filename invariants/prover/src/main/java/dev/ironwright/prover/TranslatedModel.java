@@ -1,5 +1,7 @@
 package dev.ironwright.prover;
 
+import java.util.Optional;
+import dev.ironwright.protocols.history.History;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.protocols.Contract;
 import dev.ironwright.protocols.Ghost;
@@ -80,54 +82,45 @@ record TranslatedModel(
                         .map(it -> sizesOf(loadedModel, fixed, it))
                         .orElse(declaredSizes)
                         .enabling(selection.livenessClaims());
-        boolean mayOmitGhost =
-                sizes.base()
-                                .instance()
-                                .setup()
-                                .ghost()
-                                .filter(it -> !OpaqueTypes.isOpaque(it.getClass()))
-                                .isPresent()
-                        && plans.withLemmas(selection.livenessClaims()).stream()
-                                .filter(it -> it.is(Temporal.class))
-                                .flatMap(it ->
-                                        Values.append(fullModel.assumptionsOf(it), it).stream())
-                                .noneMatch(TranslatedModel::readsGhost)
-                        && selection.requiredClaims().stream()
-                                .noneMatch(TranslatedModel::readsGhost);
-        if (mayOmitGhost && !Rejections.areCollected()) {
-            try {
-                return of(fixed, sizes, plans, selection, sources, false);
-            } catch (UnsupportedConstructException _) {
-                // Lemmas about the ghost variables could have helped, but no step depends on them.
-            }
-        }
-        return of(fixed, sizes, plans, selection, sources, mayOmitGhost);
-    }
+        var ghosts = Values.<Ghost<?>, Class<?>>map(sizes.base().instance().setup().ghosts(), Ghost::getClass);
+var readers = Stream.concat(selection.requiredClaims().stream(), plans.withLemmas(selection.livenessClaims()).stream().filter(it -> it.is(Temporal.class)).flatMap(it -> Values.append(fullModel.assumptionsOf(it), it).stream())).toList();
+var needed = Values.filter(ghosts, ghost -> readers.stream().anyMatch(it -> reads(it, ghost)));
+var optional = Values.filter(ghosts, it -> !needed.contains(it) && !OpaqueTypes.isOpaque(it));
+if (optional.isEmpty()) { return of(fixed, sizes, plans, selection, sources, Optional.empty()); }
+if (!Rejections.areCollected() && optional.stream().noneMatch(TranslatedModel::hasHistory)) {
+try {
+return of(fixed, sizes, plans, selection, sources, Optional.empty());
+} catch (UnsupportedConstructException _) {
+// Lemmas about the other ghosts could have helped, but no step depends on them.
+}
+}
+return of(fixed, sizes, plans, selection, sources, Optional.of(needed));
+}
 
-    private static boolean readsGhost(ClaimType claim) {
-        return Stream.concat(claim.components().stream(), claim.witness().stream())
-                .anyMatch(component ->
-                        switch (component) {
-                            case Component.GhostVariables _ -> true;
-                            case Component.Changes(var state) ->
-                                    Ghost.class.isAssignableFrom(state);
-                            case Component.Abstraction(var _, var refinement) ->
-                                    readsGhost(refinement);
-                            default -> false;
-                        });
-    }
+/// Such a ghost is translated only if a claim needs it, because its opaque calls slow a proof.
+private static boolean hasHistory(Class<?> ghost) {
+return ghost.isRecord() && Records.components(ghost).stream().anyMatch(it -> it.getType() == History.class);
+}
 
-    private static TranslatedModel of(
+private static boolean reads(ClaimType claim, Class<?> ghost) {
+return Stream.concat(claim.components().stream(), claim.witness().stream()).anyMatch(component -> switch (component) {
+case Component.GhostVariables(var type) -> type.isAssignableFrom(ghost);
+case Component.Changes(var state) -> state.isAssignableFrom(ghost);
+case Component.Abstraction(var _, var refinement) -> reads(refinement, ghost);
+default -> false;
+});
+}
+
+/// @param keptGhosts the only ghosts to translate, or empty to translate all
+private static TranslatedModel of(
             ProofRequest request,
             ModelSizes sizes,
             ProofPlans plans,
             ClaimSelection selection,
             SourceIndex sources,
-            boolean omitsGhost) {
+            Optional<List<Class<?>>> keptGhosts) {
         var evaluator = new Evaluator(sources, !selection.livenessClaims().isEmpty());
-        if (omitsGhost) {
-            evaluator.opaqueCode().hideGhost();
-        }
+        keptGhosts.ifPresent(evaluator.opaqueCode()::hideGhostsExcept);
         var scope = request.scope();
         var bounds =
                 new SymbolicBounds(

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.claims;
 
+import dev.ironwright.protocols.Ghosts;
 import com.google.common.base.Equivalence;
 import com.google.common.primitives.ImmutableIntArray;
 
@@ -335,7 +336,10 @@ public sealed interface ObservedPart
     /// The shared variables, the ghost variables or the environment, as observed by a claim.
     ///
     /// @param slot the index in the state vector; negative for a constant environment
-    record GlobalVariables(Tables transitionTables, int slot) implements ObservedPart {
+    /// @param type selects one of several ghosts
+record GlobalVariables(Tables transitionTables, int slot, Class<?> type) implements ObservedPart {
+
+public GlobalVariables(Tables transitionTables, int slot) { this(transitionTables, slot, Object.class); }
 
         @Override
         public int valueId(int[] stateBefore, int[] stateVector) {
@@ -345,13 +349,12 @@ public sealed interface ObservedPart
         @Override
         public Object elementValue(int elementId) {
             return slot < 0
-                    ? transitionTables.environment(elementId)
-                    : transitionTables.value(slot, elementId);
+                    ? transitionTables.environment(elementId) : Ghosts.select(transitionTables.value(slot, elementId), type);
         }
 
         @Override
         public Object valueInState(int[] stateBefore, int[] stateVector, SlotValues decoder) {
-            return slot < 0 ? elementValue(0) : decoder.value(slot, stateVector[slot]);
+            return slot < 0 ? elementValue(0) : Ghosts.select(decoder.value(slot, stateVector[slot]), type);
         }
 
         @Override

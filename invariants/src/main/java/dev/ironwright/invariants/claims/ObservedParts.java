@@ -162,16 +162,13 @@ public final class ObservedParts {
             case Component.Changes(var stateType) ->
                     slotsOfType(stateType)
                             .<ObservedPart>mapToObj(
-                                    slot -> new ObservedSlotChange(transitionTables, slot))
+                                    slot -> new ObservedSlotChange(transitionTables, slot, stateType))
                             .toList();
             case Component.SharedVariables _ ->
                     List.of(
                             new ObservedPart.GlobalVariables(
                                     transitionTables, transitionTables.sharedSlot()));
-            case Component.GhostVariables _ ->
-                    List.of(
-                            new ObservedPart.GlobalVariables(
-                                    transitionTables, transitionTables.ghostSlot()));
+            case Component.GhostVariables(var type) -> List.of(new ObservedPart.GlobalVariables(transitionTables, transitionTables.ghostSlot(), type));
             case Component.TheEnvironment _ ->
                     List.of(
                             new ObservedPart.GlobalVariables(
@@ -243,7 +240,7 @@ public final class ObservedParts {
         if (setup.shared().stream().anyMatch(stateType::isInstance)) {
             return IntStream.of(transitionTables.sharedSlot());
         }
-        return setup.ghost().filter(stateType::isInstance).isPresent()
+        return setup.ghosts().stream().anyMatch(stateType::isInstance)
                 ? IntStream.of(transitionTables.ghostSlot())
                 : hostIndicesOfRole(stateType);
     }

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.claims;
 
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.explorer.ids.AppendOnlyArray;
 import dev.ironwright.explorer.ids.PairMap;
 import dev.ironwright.explorer.tables.SlotValues;
@@ -13,13 +14,11 @@ import java.util.List;
 /// a step, as observed by a step invariant.
 public record ObservedSlotChange(
         Tables transitionTables,
-        int slot,
-        PairMap idsByValuePair,
+        int slot, Class<?> type, PairMap idsByValuePair,
         AppendOnlyArray<int[]> valuePairsById)
         implements ObservedPart {
 
-    ObservedSlotChange(Tables transitionTables, int slot) {
-        this(transitionTables, slot, new PairMap(), new AppendOnlyArray<>());
+    ObservedSlotChange(Tables transitionTables, int slot, Class<?> type) { this(transitionTables, slot, type, new PairMap(), new AppendOnlyArray<>());
     }
 
     @Override
@@ -45,21 +44,23 @@ public record ObservedSlotChange(
     @Override
     public Object elementValue(int pairId) {
         var valueIdPair = valuePairsById.get(pairId);
-        return new Change<>(
-                ownerHostId(),
+        return changeOf(
                 transitionTables.value(slot, valueIdPair[0]),
                 transitionTables.value(slot, valueIdPair[1]));
     }
 
     @Override
     public Object valueInState(int[] stateBefore, int[] stateVector, SlotValues decoder) {
-        return new Change<>(
-                ownerHostId(),
+        return changeOf(
                 decoder.value(slot, stateBefore[slot]),
                 decoder.value(slot, stateVector[slot]));
     }
 
-    private HostId ownerHostId() {
+    private Change<?> changeOf(Object before, Object after) {
+return new Change<>(ownerHostId(), Ghosts.select(before, type), Ghosts.select(after, type));
+}
+
+private HostId ownerHostId() {
         if (slot < transitionTables.hosts()) {
             return transitionTables.instance().hosts().get(slot);
         }

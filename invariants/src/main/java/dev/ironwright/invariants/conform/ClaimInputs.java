@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.conform;
 
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.invariants.claims.ReadFields;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Change;
@@ -188,10 +189,9 @@ final class ClaimInputs {
                             .map(it ->
                                     new Change<>(
                                             it,
-                                            current.before.orElseThrow().valueOf(it),
-                                            valueOf(it)))
+                                            Ghosts.select(current.before.orElseThrow().valueOf(it), type), Ghosts.select(valueOf(it), type)))
                             .toList();
-            case Component.GhostVariables _ -> List.of(valueOf(GHOST));
+            case Component.GhostVariables(var type) -> List.of(Ghosts.select(valueOf(GHOST), type));
             case Component.Packets(var type) -> packetsOf(type, false);
             case Component.AllPackets(var type) ->
                     List.of(new Packets(new CountingList(values(new Component.Packets(type)))));
@@ -218,7 +218,7 @@ final class ClaimInputs {
     private List<HostId> idsOf(Class<?> type) {
         boolean isGhost = Ghost.class.isAssignableFrom(type);
         return current.after.values.keySet().stream()
-                .filter(it -> (it == GHOST) == isGhost && type.isInstance(valueOf(it)))
+                .filter(it -> (it == GHOST) == isGhost && (isGhost || type.isInstance(valueOf(it))))
                 .toList();
     }
 

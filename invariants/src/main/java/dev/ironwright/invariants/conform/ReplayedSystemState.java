@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.conform;
 
+import dev.ironwright.protocols.Ghosts;
+import dev.ironwright.protocols.Change;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.invariants.conform.RecentSteps.ReplayedStep;
@@ -77,12 +79,13 @@ final class ReplayedSystemState {
 
     /// Applies a step whose delivery has been prepared.
     void applyStep(int hostIndex, Step.Taken step, Object nextState) {
-        undoLog.set(hostStates, hostIndex, nextState);
+        var host = new Change<>(step.host(), hostStates.get(hostIndex), nextState);
+undoLog.set(hostStates, hostIndex, nextState);
         step.received().ifPresent(network::consume);
         step.sent().forEach(network::send);
         var oldGhostState = ghostState;
         undoLog.add(() -> ghostState = oldGhostState);
-        ghostState = ghostState.map(it -> updateGhost(it, step));
+        ghostState = ghostState.map(it -> updateGhost(it, step, host));
     }
 
     /// Applies a retained step, and the faults before it.
@@ -92,11 +95,9 @@ final class ReplayedSystemState {
         applyStep(replayedStep.hostIndex(), replayedStep.step(), replayedStep.nextHostState());
     }
 
-    private Ghost<?> updateGhost(Ghost<?> currentGhost, Step.Taken step) {
+    private Ghost<?> updateGhost(Ghost<?> currentGhost, Step.Taken step, Change<?> host) {
         var hostStep = new Ghost.HostStep(step.host(), step.action(), step.received(), step.sent());
-        return modelInstance.setup().ghost().orElseThrow().sees(hostStep)
-                ? currentGhost.after(hostStep)
-                : currentGhost;
+        return Ghosts.updated(modelInstance.setup().ghost().orElseThrow(), currentGhost, hostStep, host);
     }
 
     /// Returns the states of the model's own hosts, in the model's order.

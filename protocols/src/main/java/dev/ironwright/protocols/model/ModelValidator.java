@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.model;
 
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.Capacity;
 import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Faults;
@@ -32,7 +33,8 @@ record ModelValidator(Setup setup) {
         if (Specification.class.isAssignableFrom(model.type())) {
             checkSpecification(model.type());
         }
-        setup.faults().crashes().forEach(faultSetting -> checkCrashes(model, faultSetting));
+        setup.ghosts().forEach(ghost -> checkObservedState(ghost.getClass()));
+setup.faults().crashes().forEach(faultSetting -> checkCrashes(model, faultSetting));
         setup.faults().clocks().ifPresent(faultSetting -> checkClocks(model, faultSetting));
         if (Capacity.of(setup).isPresent() && !setup.network().consumes()) {
             throw Mistake.malformed(
@@ -214,7 +216,29 @@ record ModelValidator(Setup setup) {
         }
     }
 
-    private void check(ClaimType claimType) {
+    /// A ghost that names no role would never be updated, and its claims would hold vacuously.
+private void checkObservedState(Class<?> ghostClass) {
+var undeclared = Ghosts.observedState(ghostClass).flatMap(it -> findUndeclaredType(it, roleStateClasses()));
+if (undeclared.isPresent()) {
+throw Mistake.malformed(ghostClass, "the ghost %s reads hosts of the type %s, but the setup declares %s".formatted(ghostClass.getSimpleName(), undeclared.get().getSimpleName(), formatTypeNames(roleStateClasses())),
+"For HostGhost, use the state class passed to `hosts(…)`.");
+}
+}
+
+private void checkOneGhost(ClaimType claim, Component component) {
+Class<?> type = switch (component) {
+case Component.GhostVariables(var ghostClass) -> ghostClass;
+case Component.Changes(var stateClass) -> stateClass;
+default -> Void.class;
+};
+if (setup.ghosts().stream().filter(type::isInstance).count() > 1) {
+throw Mistake.malformed(claim.record(), "the claim %s reads a %s, but several ghosts have that type".formatted(claim.name(), type.getSimpleName()),
+"Use the record of one ghost as the component's type.");
+}
+}
+
+private void check(ClaimType claimType) {
+Stream.concat(claimType.components().stream(), claimType.witness().stream()).forEach(it -> checkOneGhost(claimType, it));
         Stream.concat(claimType.components().stream(), claimType.witness().stream())
                 .flatMap(component -> findUndeclaredType(component).stream())
                 .findFirst()
@@ -280,7 +304,7 @@ record ModelValidator(Setup setup) {
     }
 
     private Stream<Class<?>> sharedAndGhostTypes() {
-        return Stream.concat(setup.shared().stream(), setup.ghost().stream()).map(Object::getClass);
+        return Stream.concat(setup.shared().stream(), setup.ghosts().stream()).map(Object::getClass);
     }
 
     private static String formatTypeNames(Stream<Class<?>> types) {

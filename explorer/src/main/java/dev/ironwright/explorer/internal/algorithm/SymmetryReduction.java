@@ -268,7 +268,7 @@ final class SymmetryReduction implements StateReduction {
         }
         // An update of the ghost variables is compared only together with its step.
         if (!parts.isEmpty() || equivarianceChecker.hasDiscardedImages()) {
-            instance.setup().ghost().ifPresent(ghost -> parts.add(ghost.getClass()));
+            instance.setup().ghosts().forEach(ghost -> parts.add(ghost.getClass()));
         }
         parts.addAll(symmetry.sampling().incompleteClaims());
         if (!hasExpandedAllLevels) {

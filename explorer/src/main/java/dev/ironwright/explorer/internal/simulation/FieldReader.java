@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.internal.simulation;
 
+import dev.ironwright.protocols.Ghosts;
 import com.google.common.collect.Iterables;
 
 import dev.ironwright.explorer.tables.Tables;
@@ -103,7 +104,13 @@ final class FieldReader {
     }
 
     private Reader readerOf(@Nullable Object example, boolean isShared) {
-        if (example instanceof Record record && hasFields(record)) {
+        if (example instanceof Ghosts(var all)) {
+var readers = all.stream().map(it -> readerOf(it, false)).toList();
+return (value, entity) -> {
+for (int i = 0; value != null && i < readers.size(); i++) { readers.get(i).read(Ghosts.in(value).get(i), entity); }
+};
+}
+if (example instanceof Record record && hasFields(record)) {
             return recordReader(record, isShared);
         }
         if (isShared

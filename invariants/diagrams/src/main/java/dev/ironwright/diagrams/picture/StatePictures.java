@@ -1,5 +1,6 @@
 package dev.ironwright.diagrams.picture;
 
+import dev.ironwright.protocols.Ghosts;
 import com.google.common.collect.Lists;
 import com.google.common.collect.MapMaker;
 
@@ -378,7 +379,7 @@ public final class StatePictures {
                             .<Object>map(host -> inboxOf(host, messageType, state))
                             .toList();
             case Component.SharedVariables _ -> state.shared().stream().toList();
-            case Component.GhostVariables _ -> state.ghost().stream().toList();
+            case Component.GhostVariables(var type) -> state.ghost().map(it -> Ghosts.select(it, type)).stream().toList();
             case Component.TheEnvironment _ ->
                     List.of(
                             state.environment()

@@ -1,5 +1,7 @@
 package dev.ironwright.prover.lemmas;
 
+import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.Ghosts;
 import com.google.common.collect.Lists;
 
 import dev.ironwright.explorer.GlobalState;
@@ -37,7 +39,7 @@ final class StateTable {
     private final Map<Class<?>, Sort> sortsByType = new HashMap<>();
     private final Map<Datum, SizedInstance> sizes = new HashMap<>();
     private final Optional<Sort> shared;
-    private final Optional<Sort> ghost;
+    private final List<Sort> ghosts;
     private final boolean keepsCopies;
     private final boolean hasClocks;
 
@@ -49,7 +51,7 @@ final class StateTable {
                 .forEach(it ->
                         addSort(Sort.Kind.HOST, it.stateClass(), it.size().equals(Terms.ONE)));
         shared = system.sharedClass().map(it -> addSort(Sort.Kind.VARIABLES, it, true));
-        ghost = system.ghostClass().map(it -> addSort(Sort.Kind.VARIABLES, it, true));
+        ghosts = Values.map(system.ghostClasses(), it -> addSort(Sort.Kind.VARIABLES, it, true));
         keepsCopies = system.layout().network().consumes();
     }
 
@@ -68,8 +70,7 @@ final class StateTable {
         return shared;
     }
 
-    Optional<Sort> ghost() {
-        return ghost;
+    List<Sort> ghosts() { return ghosts;
     }
 
     boolean keepsCopies() {
@@ -133,8 +134,7 @@ final class StateTable {
         state.network().forEach(it -> send(members, data.of(it)));
         shared.ifPresent(
                 it -> members[it.index()] = new Datum[] {data.of(state.shared().orElseThrow())});
-        ghost.ifPresent(
-                it -> members[it.index()] = new Datum[] {data.of(state.ghost().orElseThrow())});
+        ghosts.forEach(it -> members[it.index()] = new Datum[] {data.of(Ghosts.select(state.ghost().orElseThrow(), it.type()))});
         var bounds = data.of(size.instance().bounds());
         sizes.putIfAbsent(bounds, size);
         return new State(data, bounds, members, null);
@@ -159,7 +159,7 @@ final class StateTable {
                 hosts,
                 packets,
                 shared.map(variables),
-                ghost.map(variables),
+                Ghosts.of(Values.map(ghosts, it -> (Ghost<?>) variables.apply(it))).map(Object.class::cast),
                 hasClocks
                         ? Optional.of(CounterexampleReader.environmentWith(clocks))
                         : Optional.empty());

@@ -1,5 +1,6 @@
 package dev.ironwright.prover.lemmas;
 
+import dev.ironwright.protocols.Ghosts;
 import static dev.ironwright.prover.lemmas.StateTable.destinationOf;
 import static dev.ironwright.prover.lemmas.StateTable.idOf;
 import static dev.ironwright.prover.lemmas.StateTable.messageOf;
@@ -305,14 +306,15 @@ final class StepSampler {
         effect.sent.forEach(it -> table.send(members, it));
         effect.shared.ifPresent(
                 it -> StateTable.replace(members, table.shared().orElseThrow(), 0, it));
-        if (table.ghost().isPresent()) {
-            var sort = table.ghost().get();
-            var ghost = (Ghost<?>) state.membersOf(sort)[0].object();
-            var next = SingleSteps.ghostAfter(table.sizeOf(state).instance(), ghost, effect.step);
+        for (var sort : table.ghosts()) {
+var ghost = state.membersOf(sort)[0].object();
+var next = SingleSteps.ghostAfter(Ghosts.select(table.sizeOf(state).instance().setup().ghost().orElseThrow(), sort.type()), ghost, effect.step, hostStateOf(state.membersOf(action.role)[index]), hostStateOf(effect.host));
             if (!next.equals(ghost)) {
                 StateTable.replace(members, sort, 0, table.datumOf(next));
             }
         }
         return state.then(members);
     }
+
+private static Object hostStateOf(Datum actor) { return actor.object() instanceof At<?> host ? host.state() : actor.object(); }
 }

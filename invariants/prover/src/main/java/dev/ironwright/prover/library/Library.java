@@ -1,5 +1,8 @@
 package dev.ironwright.prover.library;
 
+import dev.ironwright.protocols.history.Register;
+import dev.ironwright.protocols.history.KeyValueMap;
+import dev.ironwright.protocols.history.Counter;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.Clock;
@@ -47,7 +50,9 @@ public final class Library {
                     At.class,
                     Outcome.Send.class,
                     Change.class,
-                    Clock.class);
+                    Clock.class,
+// The operations that a History records.
+Counter.Increment.class, Counter.Get.class, KeyValueMap.Get.class, KeyValueMap.Put.class, KeyValueMap.Remove.class, Register.Read.class, Register.Write.class);
 
     private Library() {}
 

@@ -89,8 +89,9 @@ final class Measures {
         system.sharedClass()
                 .ifPresent(type -> all.add(type, new Place("shared", SymbolicState::shared)));
         system.messageClasses().forEach(all::addPackets);
-        system.ghostClass()
-                .ifPresent(type -> all.add(type, new Place("ghost", SymbolicState::ghost)));
+        for (var type : system.ghostClasses()) {
+var name = system.ghostClasses().size() == 1 ? "ghost" : type.getSimpleName();
+all.add(type, new Place(name, state -> state.ghost(type))); }
         return all.measures;
     }
 

@@ -1,5 +1,6 @@
 package dev.ironwright.prover.liveness;
 
+import dev.ironwright.protocols.Values;
 import static dev.ironwright.prover.logic.Terms.equal;
 import static dev.ironwright.prover.logic.Terms.not;
 import static dev.ironwright.prover.logic.Terms.or;
@@ -57,7 +58,7 @@ final class StepChanges {
         return or(
                 CollectionOrders.mayDiffer(step.input(), step.move().field(0)),
                 CollectionOrders.mayDiffer(state.shared(), step.after().shared()),
-                CollectionOrders.mayDiffer(state.ghost(), step.after().ghost()),
+                or(Values.map(system.ghostClasses(), it -> CollectionOrders.mayDiffer(state.ghost(it), step.after().ghost(it)))),
                 sends.anyMatch(CollectionOrders::hasOrder));
     }
 }

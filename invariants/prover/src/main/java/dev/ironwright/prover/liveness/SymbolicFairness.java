@@ -343,9 +343,7 @@ public final class SymbolicFairness {
             SymbolicStep step,
             Function<Value, Term> isSelected) {
         var changesGhost =
-                layout.initialGhost().isPresent()
-                        ? StepChanges.differ(state.ghost(), step.after().ghost())
-                        : declares("ghost");
+                layout.initialGhosts().isEmpty() || system.evaluator().opaqueCode().mayOmitGhost() ? declares("ghost") : or(Values.map(system.ghostClasses(), it -> StepChanges.differ(state.ghost(it), step.after().ghost(it))));
         boolean mayReorder = layout.network().ordered() && step.received() != Marker.UNDEFINED;
         return Failures.and(
                 fairStep.covers(step),

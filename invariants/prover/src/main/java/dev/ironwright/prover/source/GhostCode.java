@@ -14,16 +14,16 @@ import java.util.Optional;
 import javax.lang.model.element.Element;
 
 /// Recognizes the code in a setup that only computes the initial ghost variables.
-record GhostCode(SourceIndex sources) {
+record GhostCode(SourceIndex sources, OpaqueCode opaqueCode) {
 
-    /// Returns true for a call of `Setup.ghost`.
+    /// Returns true for a call of `Setup.ghost` that declares an omitted ghost.
     boolean isGhostCall(Tree tree) {
         return tree instanceof MethodInvocationTree call
                 && sources.elementOf(call).getSimpleName().contentEquals("ghost")
                 && SourceIndex.ownerOf(sources.elementOf(call))
                         .toString()
                         .equals(Setup.class.getName())
-                && changesNothing(call.getArguments().getFirst());
+                && opaqueCode.hidesGhost(sources.erasureOf(sources.typeOf(call.getArguments().getFirst()))) && changesNothing(call.getArguments().getFirst());
     }
 
     /// Returns true if only such a call reads the value that a local variable gets.

@@ -1,5 +1,8 @@
 package dev.ironwright.prover.source;
 
+import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.history.History;
+import java.util.function.Predicate;
 import com.sun.source.tree.MethodTree;
 
 import dev.ironwright.protocols.Action;
@@ -45,6 +48,7 @@ public final class OpaqueCode {
                     + " Contract.";
 
     private static final String GHOST = "the ghost variables";
+private static final String UNREAD_GHOSTS = "the ghosts that no requested claim reads";
 
     private final SourceIndex sources;
     private final PurityCheck purityCheck;
@@ -52,7 +56,9 @@ public final class OpaqueCode {
     private final Set<Element> opaqueTypes = new HashSet<>();
     private final Map<Element, Boolean> opacityByMember = new HashMap<>();
     private final Map<Element, UnknownCalls.Callee> calleesByMember = new HashMap<>();
-    private final Set<String> names = new TreeSet<>();
+    private Predicate<Class<?>> isHiddenGhost = _ -> false;
+
+private final Set<String> names = new TreeSet<>();
     private BiConsumer<Element, List<Value>> observer = (_, _) -> {};
 
     OpaqueCode(SourceIndex sources) {
@@ -119,8 +125,10 @@ public final class OpaqueCode {
                 member,
                 _ ->
                         opaqueTypes.contains(SourceIndex.ownerOf(member))
-                                || member.getAnnotation(Opaque.class) != null);
+                                || isOfHistory(member) || member.getAnnotation(Opaque.class) != null);
     }
+
+private static boolean isOfHistory(Element member) { return SourceIndex.ownerOf(member).toString().equals(History.class.getName()); }
 
     public static boolean isArbitrary(UnknownCalls.Callee callee) {
         return callee.key() instanceof Element member && isArbitrary(member);
@@ -140,13 +148,21 @@ public final class OpaqueCode {
                 .toList();
     }
 
-    /// Treats the ghost variables as opaque, so that the translation omits them.
-    public void hideGhost() {
-        names.add(GHOST);
-    }
+    /// Treats all ghosts but these as opaque, so that the translation omits them.
+public void hideGhostsExcept(List<Class<?>> kept) {
+isHiddenGhost = type -> kept.stream().noneMatch(type::isAssignableFrom);
+names.add(kept.isEmpty() ? GHOST : UNREAD_GHOSTS);
+}
+
+/// Returns true if the translation may lack a ghost that the setup declares.
+public boolean mayOmitGhost() {
+return hidesGhost() || opaqueTypes.stream().anyMatch(it -> Ghost.class.isAssignableFrom(sources.classOf(it)));
+}
+
+boolean hidesGhost(Class<?> declaredType) { return isHiddenGhost.test(declaredType); }
 
     boolean hidesGhost() {
-        return names.contains(GHOST);
+        return names.contains(GHOST) || names.contains(UNREAD_GHOSTS);
     }
 
     /// Calls a constructor or a method. The first argument of an instance method is its receiver.
@@ -321,10 +337,10 @@ public final class OpaqueCode {
                         .map(it -> sources.erasureOf(it.asType()))
                         .toArray(Class<?>[]::new);
         Arrays.stream(parameters).forEach(OpaqueCode::requireDataType);
-        purityCheck.check(member);
+        if (isOfHistory(member)) { names.add(owner.getSimpleName()); } else { purityCheck.check(member);
         if (!opaqueTypes.contains(SourceIndex.ownerOf(member))) {
             names.add(name);
-        }
+        } }
         try {
             if (member.getKind() == ElementKind.CONSTRUCTOR) {
                 var constructor = owner.getDeclaredConstructor(parameters);

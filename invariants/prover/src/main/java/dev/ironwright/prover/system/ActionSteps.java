@@ -1,5 +1,12 @@
 package dev.ironwright.prover.system;
 
+import java.util.function.Supplier;
+import java.util.Arrays;
+import java.util.Objects;
+import com.google.common.collect.Maps;
+import dev.ironwright.protocols.Change;
+import dev.ironwright.protocols.HostGhost;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.HostAction;
@@ -118,7 +125,7 @@ record ActionSteps(
                                         .call(action, SharedAction.class, "step", state.shared()));
         return Outcomes.movesOf(outcome, state.shared(), certainty)
                 .anyMatch(move -> {
-                    if (system.layout().initialGhost().isPresent()
+                    if (!system.ghostClasses().isEmpty()
                             || !move.field(1).elements().isEmpty().isTrue()
                             || writes(move)) {
                         throw new UnsupportedConstructException(
@@ -161,10 +168,7 @@ record ActionSteps(
                                                         move.field(0))
                                                 .withShared(sharedAfter(move));
                                 var after =
-                                        communicate(
-                                                moved,
-                                                action,
-                                                hostId,
+                                        communicate(moved, role, Value.composite(Change.class, hostId, hostState, move.field(0)), action,
                                                 received,
                                                 move.field(1).elements());
                                 return condition.apply(
@@ -256,40 +260,42 @@ record ActionSteps(
 
     /// Applies a host's step to the network and to the ghost variables.
     private SymbolicState communicate(
-            SymbolicState moved,
-            Value action,
-            Value hostId,
-            Value receivedPacket,
-            SymbolicCollection sends) {
+            SymbolicState moved, Role role, Value change, Value action, Value receivedPacket, SymbolicCollection sends) {
+var hostId = change.field(0);
         var sentPackets = SymbolicNetwork.sentBy(hostId, sends);
         messageClasses.register(sentPackets);
         SymbolicNetwork.requireDestinations(sentPackets, system.layout());
         var received =
                 new OptionalValue(Terms.truth(receivedPacket != Marker.UNDEFINED), receivedPacket);
         var step = Value.composite(Ghost.HostStep.class, hostId, action, received, sentPackets);
-        var nextGhost =
-                system.layout()
-                        .initialGhost()
-                        .map(initialGhost ->
-                                Choices.branch(
-                                        system.evaluator()
-                                                .call(initialGhost, Ghost.class, "sees", step)
-                                                .condition(),
-                                        () ->
-                                                system.evaluator()
-                                                        .call(
-                                                                state.ghost(),
-                                                                Ghost.class,
-                                                                "after",
-                                                                step),
-                                        state::ghost))
-                        .orElse(Marker.UNDEFINED);
-        system.ghostClass().ifPresent(type -> requireClass(nextGhost, type));
-        return moved.withGhost(nextGhost)
+        var nextGhosts = Maps.toMap(system.ghostClasses(), it -> ghostAfter(it, role, step, change));
+return moved.withGhosts(nextGhosts)
                 .withNetwork(state.network().after(receivedPacket, sentPackets));
     }
 
-    /// An arbitrary state has ghost variables of the initial class, so every step must keep it.
+    private Value ghostAfter(Class<?> type, Role role, Value step, Value change) {
+var evaluator = system.evaluator();
+var initial = Objects.requireNonNull(system.layout().initialGhosts().get(type));
+var ghost = state.ghost(type);
+var observedState = Ghosts.observedState(type);
+Supplier<Value> update;
+if (observedState.filter(it -> it.isAssignableFrom(role.stateClass())).isPresent()) {
+update = () -> evaluator.call(ghost, HostGhost.class, "after", step, change);
+} else if (observedState.isPresent() && !overridesPlainUpdate(type)) {
+return ghost;
+} else {
+update = () -> evaluator.call(ghost, Ghost.class, "after", step);
+}
+var next = Choices.branch(evaluator.call(initial, Ghost.class, "sees", step).condition(), update, () -> ghost);
+requireClass(next, type);
+return next;
+}
+
+private static boolean overridesPlainUpdate(Class<?> ghostClass) {
+return Stream.of(ghostClass.getMethods()).anyMatch(it -> it.getName().equals("after") && Arrays.equals(it.getParameterTypes(), new Class<?>[] {Ghost.HostStep.class}) && !it.isBridge() && it.getDeclaringClass() != HostGhost.class);
+}
+
+/// An arbitrary state has ghost variables of the initial class, so every step must keep it.
     private static void requireClass(Value ghost, Class<?> initialClass) {
         if (ghost != Marker.UNDEFINED
                 && !ModellingMethods.isInstance(ghost, initialClass).isTrue()) {

@@ -88,7 +88,7 @@ record InitialStates(Layout layout, MessageClasses messageClasses) {
                 new SymbolicState(
                         (role, index) -> moveOf(role, index, choices).field(0),
                         Marker.UNDEFINED,
-                        layout.initialGhost().orElse(Marker.UNDEFINED),
+                        layout.initialGhosts(),
                         network,
                         SymbolicClocks.ZERO);
         return layout.initialShared()

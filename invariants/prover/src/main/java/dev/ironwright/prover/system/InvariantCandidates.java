@@ -64,13 +64,12 @@ public final class InvariantCandidates {
                                 StatePaths.ofState(type),
                                 List.of(),
                                 state -> SymbolicCollection.of(state.shared())));
-        system.ghostClass()
-                .ifPresent(type ->
+        system.ghostClasses().forEach(type ->
                         candidates.addForValues(
                                 type,
                                 StatePaths.ofState(type),
                                 List.of(),
-                                state -> SymbolicCollection.of(state.ghost())));
+                                state -> SymbolicCollection.of(state.ghost(type))));
         system.messageClasses().forEach(candidates::addForMessage);
         system.layout().clocks().ifPresent(candidates::addForClocks);
         return candidates.candidateGroups;

@@ -1,5 +1,7 @@
 package dev.ironwright.prover.system;
 
+import dev.ironwright.protocols.history.Linearizable;
+import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Conjunction;
@@ -104,6 +106,9 @@ public final class SymbolicClaim implements Property {
     }
 
     private void requireOneKind() {
+if (type.is(Linearizable.class)) {
+throw new UnsupportedConstructException("a Linearizable claim", "Name the other claims with --property. To prove that the service acts as one object, state a Refinement.");
+}
         if (SAFETY_KINDS.stream().filter(type::is).count() != 1
                 || type.is(Constraint.class)
                 || type.is(Reachable.class)
@@ -372,9 +377,7 @@ public final class SymbolicClaim implements Property {
                                             hostId,
                                             inboxOf(after, messageType, hostId)));
             case Component.SharedVariables _ -> SymbolicCollection.of(after.shared());
-            case Component.GhostVariables _ when layout.initialGhost().isEmpty() ->
-                    throw new UnsupportedConstructException("a claim about opaque ghost variables");
-            case Component.GhostVariables _ -> SymbolicCollection.of(after.ghost());
+            case Component.GhostVariables(var ghostType) -> SymbolicCollection.of(ghostIn(after, ghostType));
             case Component.TheBounds _ -> SymbolicCollection.of(system.domains().bounds());
             case Component.Values(var parameter) -> system.domains().of(parameter);
             case Component.Abstraction(var _, var refinement) ->
@@ -408,13 +411,16 @@ public final class SymbolicClaim implements Property {
                         });
     }
 
-    private SymbolicCollection changesOf(
+    private Value ghostIn(SymbolicState state, Class<?> ghostType) {
+return system.ghostClasses().stream().filter(ghostType::isAssignableFrom).findFirst().map(state::ghost).orElseThrow(() -> new UnsupportedConstructException("a claim about opaque ghost variables"));
+}
+
+private SymbolicCollection changesOf(
             Class<?> stateClass, SymbolicState before, SymbolicState after) {
         if (system.sharedClass().equals(Optional.of(stateClass))) {
             return SymbolicCollection.of(globalChange("shared", before.shared(), after.shared()));
         }
-        if (system.ghostClass().equals(Optional.of(stateClass))) {
-            return SymbolicCollection.of(globalChange("ghost", before.ghost(), after.ghost()));
+        if (Ghost.class.isAssignableFrom(stateClass)) { return SymbolicCollection.of(globalChange("ghost", ghostIn(before, stateClass), ghostIn(after, stateClass)));
         }
         var role = system.layout().role(stateClass);
         return after.hostsOf(role)

@@ -1,5 +1,7 @@
 package dev.ironwright.prover.system;
 
+import java.util.Objects;
+import java.util.Map;
 import dev.ironwright.protocols.At;
 import dev.ironwright.prover.logic.Term;
 import dev.ironwright.prover.logic.Terms;
@@ -17,11 +19,11 @@ import java.util.stream.IntStream;
 ///
 /// @param hostStates the state of a host, by role and index
 /// @param shared the shared variables, or undefined
-/// @param ghost the ghost variables, or undefined
+/// @param ghosts the ghosts that the translation includes, by class
 public record SymbolicState(
         BiFunction<Role, Term, Value> hostStates,
         Value shared,
-        Value ghost,
+        Map<Class<?>, Value> ghosts,
         SymbolicNetwork network,
         SymbolicClocks clocks) {
 
@@ -29,8 +31,7 @@ public record SymbolicState(
     static SymbolicState ofSpecification(Value shared) {
         return new SymbolicState(
                 (_, _) -> Value.Marker.UNDEFINED,
-                shared,
-                Value.Marker.UNDEFINED,
+                shared, Map.of(),
                 SymbolicNetwork.empty(false),
                 SymbolicClocks.ZERO);
     }
@@ -71,7 +72,7 @@ public record SymbolicState(
                                         newState,
                                         hostStates.apply(role, index))
                                 : hostStates.apply(role, index);
-        return new SymbolicState(newStates, shared, ghost, network, clocks);
+        return new SymbolicState(newStates, shared, ghosts, network, clocks);
     }
 
     /// Keeps the expression of each field that a step has only copied. A claim that reads no other
@@ -95,18 +96,20 @@ public record SymbolicState(
     }
 
     SymbolicState withShared(Value newShared) {
-        return new SymbolicState(hostStates, newShared, ghost, network, clocks);
+        return new SymbolicState(hostStates, newShared, ghosts, network, clocks);
     }
 
-    SymbolicState withGhost(Value newGhost) {
-        return new SymbolicState(hostStates, shared, newGhost, network, clocks);
+    public Value ghost(Class<?> type) { return Objects.requireNonNull(ghosts.get(type)); }
+
+SymbolicState withGhosts(Map<Class<?>, Value> newGhosts) {
+        return new SymbolicState(hostStates, shared, newGhosts, network, clocks);
     }
 
     SymbolicState withNetwork(SymbolicNetwork newNetwork) {
-        return new SymbolicState(hostStates, shared, ghost, newNetwork, clocks);
+        return new SymbolicState(hostStates, shared, ghosts, newNetwork, clocks);
     }
 
     SymbolicState withClocks(SymbolicClocks newClocks) {
-        return new SymbolicState(hostStates, shared, ghost, network, newClocks);
+        return new SymbolicState(hostStates, shared, ghosts, network, newClocks);
     }
 }

@@ -1,5 +1,6 @@
 package dev.ironwright.prover.system;
 
+import com.google.common.collect.Maps;
 import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Values;
@@ -105,7 +106,7 @@ public final class TransitionSystem {
         requireDistinctNames(messageClasses());
         var stateClasses = new ArrayList<Class<?>>(Values.map(layout.roles(), Role::stateClass));
         sharedClass().ifPresent(stateClasses::add);
-        ghostClass().ifPresent(stateClasses::add);
+        stateClasses.addAll(ghostClasses());
         requireDistinctNames(stateClasses);
     }
 
@@ -174,8 +175,8 @@ public final class TransitionSystem {
         return sharedClasses.stream().findFirst();
     }
 
-    public Optional<Class<?>> ghostClass() {
-        return layout.initialGhost().map(SymbolicDomains::classOf);
+    /// Returns the classes of the ghosts that the translation includes.
+public List<Class<?>> ghostClasses() { return List.copyOf(layout.initialGhosts().keySet());
     }
 
     /// Returns a state about which nothing is known.
@@ -199,7 +200,7 @@ public final class TransitionSystem {
         return new SymbolicState(
                 (role, index) -> reader.apply(role.stateClass(), List.of(index)),
                 sharedClass().map(type -> reader.apply(type, List.of())).orElse(Marker.UNDEFINED),
-                ghostClass().map(type -> reader.apply(type, List.of())).orElse(Marker.UNDEFINED),
+                Maps.toMap(ghostClasses(), type -> reader.apply(type, List.of())),
                 SymbolicNetwork.arbitrary(layout.network().consumes(), unknowns),
                 layout.clocks().isPresent()
                         ? SymbolicClocks.arbitrary(prefix)
@@ -352,7 +353,7 @@ public final class TransitionSystem {
                             .allMatch(it -> Terms.equal(tickOf(first, it), tickOf(second, it))));
         }
         sharedClass().ifPresent(_ -> conditions.add(Equality.of(first.shared(), second.shared())));
-        ghostClass().ifPresent(_ -> conditions.add(Equality.of(first.ghost(), second.ghost())));
+        ghostClasses().forEach(it -> conditions.add(Equality.of(first.ghost(it), second.ghost(it))));
         for (var messageClass : messageClasses()) {
             var secondPackets = second.network().packetsOf(messageClass);
             conditions.add(

@@ -1,5 +1,7 @@
 package dev.ironwright.prover.validation;
 
+import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.Ghosts;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Ints;
@@ -252,7 +254,7 @@ public record CounterexampleReader(
                 hosts,
                 packets,
                 variables.apply(state.shared()),
-                variables.apply(state.ghost()),
+                Ghosts.of(state.ghosts().values().stream().<Ghost<?>>map(it -> (Ghost<?>) decoder.decode(it)).toList()).map(Object.class::cast),
                 model.system().layout().clocks().map(_ -> environmentWith(clocksOf(solution))));
     }
 

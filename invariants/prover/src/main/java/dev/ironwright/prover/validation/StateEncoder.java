@@ -1,5 +1,6 @@
 package dev.ironwright.prover.validation;
 
+import dev.ironwright.protocols.Ghosts;
 import com.google.common.collect.Iterables;
 
 import dev.ironwright.explorer.GlobalState;
@@ -62,9 +63,7 @@ record StateEncoder(Interpretation interpretation, Map<Object, Long> contentIds)
         state.shared()
                 .filter(_ -> system.sharedClass().isPresent())
                 .ifPresent(shared -> encodeRoot(prefix, List.of(), shared));
-        state.ghost()
-                .filter(_ -> system.ghostClass().isPresent())
-                .ifPresent(ghost -> encodeRoot(prefix, List.of(), ghost));
+        state.ghost().ifPresent(all -> system.ghostClasses().forEach(it -> encodeRoot(prefix, List.of(), Ghosts.select(all, it))));
         state.environment()
                 .map(Environment::clocks)
                 .orElse(Map.of())

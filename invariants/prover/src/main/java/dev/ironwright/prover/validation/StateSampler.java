@@ -1,5 +1,7 @@
 package dev.ironwright.prover.validation;
 
+import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.Ghosts;
 import com.google.common.base.Suppliers;
 import com.google.common.base.Throwables;
 
@@ -222,11 +224,18 @@ final class StateSampler {
                 state.hosts(),
                 state.network(),
                 state.shared().or(initial::shared),
-                state.ghost().or(initial::ghost),
+                initial.ghost().map(all -> withOmittedGhosts(state, all)),
                 calmEnvironmentOf(state));
     }
 
-    private Instance withClaims(List<ClaimType> claims) {
+    /// Completes the ghosts of a state with the initial values of those that a proof omits.
+private static Object withOmittedGhosts(GlobalState state, Object initial) {
+var known = state.ghost().map(Ghosts::in).orElse(List.of());
+if (known.size() == Ghosts.in(initial).size()) { return state.ghost().orElseThrow(); }
+return Ghosts.map(initial, initial, (first, _) -> known.stream().filter(first.getClass()::isInstance).findFirst().orElse(first));
+}
+
+private Instance withClaims(List<ClaimType> claims) {
         var model = instance.model();
         var reducedModel =
                 new Model(

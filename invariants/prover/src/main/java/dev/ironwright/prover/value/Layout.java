@@ -1,5 +1,7 @@
 package dev.ironwright.prover.value;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.Values;
@@ -15,7 +17,7 @@ public record Layout(
         List<Role> roles,
         Network network,
         Optional<SymbolicCollection> initialShared,
-        Optional<Value> initialGhost,
+        Map<Class<?>, Value> initialGhosts,
         boolean restrictsInitialStates,
         SymbolicFaults faults,
         Optional<SymbolicClocks.Limits> clocks) {
@@ -24,9 +26,7 @@ public record Layout(
             new Layout(
                     List.of(),
                     new Setup().network(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    false,
+                    Optional.empty(), Map.of(), false,
                     SymbolicFaults.NONE,
                     Optional.empty());
 
@@ -56,7 +56,7 @@ public record Layout(
                 Values.append(roles, role),
                 network,
                 initialShared,
-                initialGhost,
+                initialGhosts,
                 restrictsInitialStates,
                 faults,
                 clocks);
@@ -67,7 +67,7 @@ public record Layout(
                 roles,
                 newNetwork,
                 initialShared,
-                initialGhost,
+                initialGhosts,
                 restrictsInitialStates,
                 faults,
                 clocks);
@@ -78,25 +78,30 @@ public record Layout(
                 roles,
                 network,
                 Optional.of(initialValues),
-                initialGhost,
+                initialGhosts,
                 restrictsInitialStates,
                 faults,
                 clocks);
     }
 
-    public Layout withGhost(Optional<Value> initialValue) {
+    public Layout withGhost(Class<?> type, Value initialValue) {
+var all = new LinkedHashMap<>(initialGhosts);
+all.put(type, initialValue);
+return withGhosts(all);
+}
+
+public Layout withGhosts(Map<Class<?>, Value> initialValues) {
         return new Layout(
                 roles,
                 network,
-                initialShared,
-                initialValue,
+                initialShared, initialValues,
                 restrictsInitialStates,
                 faults,
                 clocks);
     }
 
     public Layout withRestrictedInitialStates() {
-        return new Layout(roles, network, initialShared, initialGhost, true, faults, clocks);
+        return new Layout(roles, network, initialShared, initialGhosts, true, faults, clocks);
     }
 
     public Layout withFaults(SymbolicFaults newFaults) {
@@ -104,7 +109,7 @@ public record Layout(
                 roles,
                 network,
                 initialShared,
-                initialGhost,
+                initialGhosts,
                 restrictsInitialStates,
                 newFaults,
                 clocks);
@@ -115,7 +120,7 @@ public record Layout(
                 roles,
                 network,
                 initialShared,
-                initialGhost,
+                initialGhosts,
                 restrictsInitialStates,
                 faults,
                 Optional.of(limits));

@@ -1,5 +1,6 @@
 package dev.ironwright.prover.value;
 
+import dev.ironwright.protocols.history.History;
 import com.google.common.primitives.Primitives;
 
 import dev.ironwright.protocols.Opaque;
@@ -12,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Recognizes [Opaque] types. A value of one is a scalar, which only identifies it.
+/// Recognizes [Opaque] types and [History]. A value of one is a scalar, which only identifies it.
 public final class OpaqueTypes {
     private static final ClassValue<List<Class<?>>> ROOTS =
             new ClassValue<>() {
@@ -23,7 +24,7 @@ public final class OpaqueTypes {
                                     .flatMap(it -> get(it).stream())
                                     .distinct()
                                     .toList();
-                    return inherited.isEmpty() && type.isAnnotationPresent(Opaque.class)
+                    return inherited.isEmpty() && (type.isAnnotationPresent(Opaque.class) || type == History.class)
                             ? List.of(type)
                             : inherited;
                 }

@@ -1,5 +1,7 @@
 package dev.ironwright.reports.advice;
 
+import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.estimate.PartNames;
 import dev.ironwright.protocols.At;
@@ -110,11 +112,12 @@ sealed interface ErasableVariable {
                     .toList();
         }
 
-        private static Stream<Object> stateRecords(GlobalState state) {
+        private static Stream<Ghost<?>> ghostsIn(GlobalState state) { return state.ghost().stream().flatMap(it -> Ghosts.in(it).stream()); }
+
+private static Stream<Object> stateRecords(GlobalState state) {
             return Stream.of(
                             state.hosts().stream().map(At::state),
-                            state.shared().stream(),
-                            state.ghost().stream())
+                            state.shared().stream(), ghostsIn(state))
                     .flatMap(it -> it);
         }
 
@@ -128,13 +131,11 @@ sealed interface ErasableVariable {
                     .filter(i -> hasThisField(state.hosts().get(i).state()))
                     .forEach(recordIndices::add);
             state.shared().filter(this::hasThisField).ifPresent(_ -> recordIndices.add(hostCount));
-            state.ghost()
-                    .filter(this::hasThisField)
-                    .ifPresent(_ -> recordIndices.add(hostCount + 1));
+            ghostsIn(state).filter(this::hasThisField).findAny().ifPresent(_ -> recordIndices.add(hostCount + 1));
             return recordIndices;
         }
 
-        private static GlobalState withChangedRecords(
+        private GlobalState withChangedRecords(
                 GlobalState state, Set<Integer> recordIndices, UnaryOperator<Object> recordUpdate) {
             int hostCount = state.hosts().size();
             var hosts =
@@ -153,7 +154,7 @@ sealed interface ErasableVariable {
                             ? state.shared().map(recordUpdate)
                             : state.shared(),
                     recordIndices.contains(hostCount + 1)
-                            ? state.ghost().map(recordUpdate)
+                            ? state.ghost().<Object>map(all -> Ghosts.map(all, all, (_, it) -> hasThisField(it) ? (Ghost<?>) recordUpdate.apply(it) : it))
                             : state.ghost(),
                     state.environment());
         }

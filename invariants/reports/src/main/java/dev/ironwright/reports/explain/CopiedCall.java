@@ -1,5 +1,8 @@
 package dev.ironwright.reports.explain;
 
+import dev.ironwright.protocols.HostGhost;
+import dev.ironwright.protocols.Change;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.tables.StateVectorCodec;
@@ -69,21 +72,26 @@ record CopiedCall(
                         model, real.action().getClass(), inputs, copy::evaluate, real.evaluate()));
     }
 
-    /// Prepares the update of the ghost variables by the step that leads to a state.
-    static CopiedCall ofGhost(ModelCopy model, Trace trace, int stateIndex)
+    /// Prepares the update of one ghost by the step that leads to a state.
+    static CopiedCall ofGhost(ModelCopy model, Trace trace, int stateIndex, int ghostIndex)
             throws ReflectiveOperationException {
         var step = (Step.Taken) trace.transitions().get(stateIndex - 1).step();
         var real = new Ghost.HostStep(step.host(), step.action(), step.received(), step.sent());
         var copy = (Ghost.HostStep) model.copyIn(real);
-        var before = trace.stateAt(stateIndex - 1).ghost().orElseThrow();
+        var before = Ghosts.in(trace.stateAt(stateIndex - 1).ghost().orElseThrow()).get(ghostIndex);
         var ghost = (Ghost<?>) model.copyIn(before);
         var inputs = inputsIn(model, trace, stateIndex - 1);
         inputs.declareSent(copy.sent());
         inputs.addArgument(ghost);
         inputs.addArgument(copy);
-        var after = trace.stateAt(stateIndex).ghost().orElseThrow();
-        return new CopiedCall(model, before.getClass(), inputs, () -> ghost.after(copy), after);
-    }
+        var host = new Change<>(step.host(), model.copyIn(stateOf(step, trace, stateIndex - 1)), model.copyIn(stateOf(step, trace, stateIndex)));
+if (ghost instanceof HostGhost) { inputs.declareSent(List.of(host)); inputs.addArgument(host); }
+var after = Ghosts.in(trace.stateAt(stateIndex).ghost().orElseThrow()).get(ghostIndex);
+return new CopiedCall(model, before.getClass(), inputs, () -> Ghosts.observe(ghost, copy, host), after); }
+
+private static Object stateOf(Step.Taken step, Trace trace, int stateIndex) {
+return trace.stateAt(stateIndex).hosts().stream().filter(it -> it.id().equals(step.host())).findFirst().orElseThrow().state();
+}
 
     /// Prepares the safety claim that the end of a trace violates, or the goal that it reaches.
     static Optional<CopiedCall> ofClaim(
@@ -114,10 +122,11 @@ record CopiedCall(
         var inputs = new FlowInputs(stateIndex);
         var state = trace.stateAt(stateIndex);
         if (state.shared().isPresent()) {
-            inputs.declareVariables(ValuePath.SHARED, model.copyIn(state.shared().get()));
+            inputs.declareVariables(ValuePath.of(ValuePath.SHARED), model.copyIn(state.shared().get()));
         }
         if (state.ghost().isPresent()) {
-            inputs.declareVariables(ValuePath.GHOST, model.copyIn(state.ghost().get()));
+            var paths = ValuePath.ofGhosts(state.ghost().get());
+for (int i = 0; i < paths.size(); i++) { inputs.declareVariables(paths.get(i), model.copyIn(Ghosts.in(state.ghost().get()).get(i))); }
         }
         return inputs;
     }

@@ -1,5 +1,6 @@
 package dev.ironwright.reports.explain;
 
+import dev.ironwright.protocols.Ghosts;
 import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
@@ -289,13 +290,13 @@ public final class Provenance {
             real.resultsOf(move.get(), transition.step())
                     .forEach((path, it) -> sources.putAll(tracker.sourcesOf(path, it)));
         }
-        if (!before.ghost().equals(transition.after().ghost())) {
-            var update = CopiedCall.ofGhost(modelCopy(), trace, stateIndex);
-            var ghostTracker = new FlowTracker(update.inputs());
-            sources.putAll(
-                    ghostTracker.sourcesOf(
-                            ValuePath.of(ValuePath.GHOST), run(update, ghostTracker)));
-        }
+        var oldGhosts = before.ghost().map(Ghosts::in).orElse(List.of());
+for (int i = 0; i < oldGhosts.size(); i++) {
+var ghosts = transition.after().ghost().orElseThrow();
+if (!oldGhosts.get(i).equals(Ghosts.in(ghosts).get(i))) {
+var update = CopiedCall.ofGhost(modelCopy(), trace, stateIndex, i);
+var ghostTracker = new FlowTracker(update.inputs());
+sources.putAll(ghostTracker.sourcesOf(ValuePath.ofGhosts(ghosts).get(i), run(update, ghostTracker))); } }
         // A packet enables its step even if no condition reads it.
         var tested = new LinkedHashSet<>(tracker.conditions());
         Inboxes.packetsRead(instance, before, transition.step())

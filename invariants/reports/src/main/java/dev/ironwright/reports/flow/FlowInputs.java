@@ -42,11 +42,10 @@ public final class FlowInputs {
     }
 
     /// Declares the shared or ghost variables, which are recognized by their value.
-    public void declareVariables(String owner, Object value) {
-        variables.put(value, location(stateIndex, owner));
+    public void declareVariables(ValuePath path, Object value) { variables.put(value, new ValueLocation(stateIndex, path));
     }
 
-    /// Declares packets that exist only in the next state.
+    /// Declares the packets that the next step sends, and its [Change] of the acting host.
     public void declareSent(List<?> packets) {
         sentPackets.addAll(packets);
     }
@@ -79,9 +78,10 @@ public final class FlowInputs {
                     add(state, index, location(stateIndex, host.toString()));
             case Change<?>(var id, var before, var after) when known == null -> {
                 var variable = variables.get(after);
-                var owner = variable == null ? id.toString() : variable.path().owner();
-                add(before, index, location(Math.max(0, stateIndex - 1), owner));
-                add(after, index, location(stateIndex, owner));
+                var path = variable == null ? ValuePath.of(id.toString()) : variable.path();
+int afterIndex = sentPackets.contains(value) ? stateIndex + 1 : stateIndex;
+add(before, index, new ValueLocation(Math.max(0, afterIndex - 1), path));
+add(after, index, new ValueLocation(afterIndex, path));
             }
             default ->
                     ValuePath.partsOf(value)

@@ -1,5 +1,6 @@
 package dev.ironwright.reports.flow;
 
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Values;
@@ -39,7 +40,12 @@ public record ValuePath(String owner, Optional<ValueTree> packet, List<String> p
         return new ValuePath(name, Optional.of(ValueTrees.of(packet)), List.of());
     }
 
-    public ValuePath with(String part) {
+    /// Returns the path of each ghost that the ghost variables hold, in order.
+public static List<ValuePath> ofGhosts(Object ghostVariables) {
+return ghostVariables instanceof Ghosts ? partsOf(ghostVariables).keySet().stream().map(it -> of(GHOST, it)).toList() : List.of(of(GHOST));
+}
+
+public ValuePath with(String part) {
         return new ValuePath(owner, packet, Values.append(parts, part));
     }
 
@@ -68,6 +74,7 @@ public record ValuePath(String owner, Optional<ValueTree> packet, List<String> p
                 };
         switch (value) {
             case HostId _ -> {}
+case Ghosts ghosts -> ghosts.byName().forEach((name, it) -> add.accept("." + name, it));
             case Optional<?> optional -> optional.ifPresent(it -> parts.putAll(partsOf(it)));
             case Record record ->
                     Records.components(record.getClass())

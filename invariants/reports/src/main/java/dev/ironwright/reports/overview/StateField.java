@@ -1,5 +1,6 @@
 package dev.ironwright.reports.overview;
 
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.model.Records;
 
@@ -23,7 +24,9 @@ record StateField(Object value, boolean isClaimed) {
     /// Returns the fields of a value by their paths, such as `acceptor.votes`.
     static Map<String, StateField> allOf(Object value, Predicate<RecordComponent> isRead) {
         var fields = new LinkedHashMap<String, StateField>();
-        if (value instanceof Record && !(value instanceof HostId)) {
+        if (value instanceof Ghosts ghosts) {
+ghosts.byName().forEach((name, ghost) -> allOf(ghost, isRead).forEach((path, field) -> fields.put(name + "." + path, field)));
+} else if (value instanceof Record && !(value instanceof HostId)) {
             for (var component : Records.components(value.getClass())) {
                 of(component, value, isRead.test(component))
                         .addTo(fields, component.getName(), isRead);

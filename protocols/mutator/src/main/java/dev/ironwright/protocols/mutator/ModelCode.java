@@ -46,7 +46,7 @@ record ModelCode(List<TargetMethod> targetMethods, Map<String, RecordDeclaration
                     "StepConstraint",
                     "Final",
                     "Refinement",
-                    "Ghost",
+                    "Ghost", "HostGhost",
                     "Specification");
 
     static ModelCode of(Loaded loadedModel) {
