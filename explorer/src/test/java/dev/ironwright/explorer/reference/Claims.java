@@ -260,7 +260,7 @@ public final class Claims {
                             .toList();
             case Component.Changes(var state) -> changes(state, before, after);
             case Component.SharedVariables _ -> after.shared().stream().toList();
-            case Component.GhostVariables(var type) -> after.ghost().map(it -> Ghosts.select(it, type)).stream().toList();
+            case Component.GhostVariables(var ghost) -> after.ghost().map(it -> Ghosts.select(it, ghost)).stream().toList();
             case Component.TheEnvironment _ ->
                     List.of(
                             instance.setup().faults().happen()

@@ -338,7 +338,7 @@ public final class Steps {
         var step = alternative.step;
         var wire = invocation.received().map(state.wire()::without).orElse(state.wire());
         var hostStep = new HostStep(step.host(), step.action(), step.received(), step.sent());
-var change = new Change<Object>(step.host(), state.hosts().get(invocation.host), alternative.move.next());
+var change = new Change<Object>(step.host(), state.hosts().get(invocation.host).state(), alternative.move.next());
         var next =
                 state.with(invocation.host, alternative.move.next())
                         .with(wire.with(step.sent()))

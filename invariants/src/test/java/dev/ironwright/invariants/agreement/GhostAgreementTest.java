@@ -3,6 +3,7 @@ package dev.ironwright.invariants.agreement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.fixtures.Agreement;
@@ -129,11 +130,11 @@ class GhostAgreementTest {
     }
 
     @Test
-    void searchesAgreeWithTheReference() { assertAgreement(0, 6); }
+    void searchesAgreeWithTheReference() { assertAgreement(0, 4); }
 
-    @Tag("integration")
+    @Tag("long")
     @Test
-    void searchesAgreeOnFurtherSeeds() { assertAgreement(6, 30); }
+    void searchesAgreeOnFurtherSeeds() { assertAgreement(4, 30); }
 
     /// Ghosts that see one action let partial-order reduction postpone the other, which it must not.
     @Test
@@ -152,7 +153,7 @@ class GhostAgreementTest {
             Agreement.inEveryMode(instance, unreduced);
             SymbolicAgreement.assertAgreement(instance, unreduced, 10_000);
             var expected = Agreement.check(instance, unreduced);
-            var byHostSets = Agreement.check(instance, unreduced.withOrder(Plan.Order.HOST_SETS).withMany(1));
+            var byHostSets = Agreement.check(instance, unreduced.withOrder(Order.HOST_SETS).withMany(1));
             assertEquals(expected.verdict().label(), byHostSets.verdict().label());
             assertEquals(expected.verdict().label(), labelOf(instance, PLAN.withSymmetry(Plan.Symmetry.ON)));
             verdicts.add(expected.verdict().getClass());
