@@ -79,7 +79,8 @@ public final class Mentions {
                 .shared()
                 .forEach(value -> addUnmentionedFields(value.getClass(), unmentionedNames));
         instance.setup()
-                .ghosts().forEach(value -> addUnmentionedFields(value.getClass(), unmentionedNames));
+                .ghosts()
+                .forEach(value -> addUnmentionedFields(value.getClass(), unmentionedNames));
         addUnmentionedMessages(instance, unmentionedNames);
         addUnmentionedFields(instance.bounds().getClass(), "Bounds", unmentionedNames);
         return List.copyOf(unmentionedNames);

@@ -83,7 +83,9 @@ public record Ghosts(List<Ghost<?>> all) implements Ghost<Ghosts> {
     /// it sees the step.
     public static Ghost<?> updated(Object initial, Object current, HostStep step, Change<?> host) {
         return map(
-                initial, current, (first, ghost) -> first.sees(step) ? observe(ghost, step, host) : ghost);
+                initial,
+                current,
+                (first, ghost) -> first.sees(step) ? observe(ghost, step, host) : ghost);
     }
 
     /// Returns one ghost after a step that it sees.

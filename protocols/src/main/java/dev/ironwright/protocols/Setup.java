@@ -195,16 +195,20 @@ public record Setup(
     }
 
     /// Declares a ghost and its initial value. Call it once for each class of ghost.
-public Setup ghost(Ghost<?> initialGhost) {
-var all = new ArrayList<>(ghosts());
-for (var added : Ghosts.in(initialGhost)) {
-RepeatedSettings.reportIfReplaced(all.removeIf(it -> it.getClass() == added.getClass()), "ghost");
-all.add(added);
-}
-return new Setup(roles, network, shared, Ghosts.of(all), agreements, assumptions); }
+    public Setup ghost(Ghost<?> initialGhost) {
+        var all = new ArrayList<>(ghosts());
+        for (var added : Ghosts.in(initialGhost)) {
+            RepeatedSettings.reportIfReplaced(
+                    all.removeIf(it -> it.getClass() == added.getClass()), "ghost");
+            all.add(added);
+        }
+        return new Setup(roles, network, shared, Ghosts.of(all), agreements, assumptions);
+    }
 
-/// Returns the initial value of each ghost.
-public List<Ghost<?>> ghosts() { return ghost.map(Ghosts::in).orElse(List.of()); }
+    /// Returns the initial value of each ghost.
+    public List<Ghost<?>> ghosts() {
+        return ghost.map(Ghosts::in).orElse(List.of());
+    }
 
     /// Removes all ghosts, for a check in which no claim reads them.
     public Setup withoutGhost() {

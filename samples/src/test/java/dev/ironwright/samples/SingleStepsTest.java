@@ -14,7 +14,6 @@ import dev.ironwright.explorer.steps.SingleSteps;
 import dev.ironwright.explorer.tables.StateVectorCodec;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.At;
-import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.PairAction;
 import dev.ironwright.protocols.Receive;
@@ -172,7 +171,12 @@ class SingleStepsTest {
                 var ghost =
                         state.ghost()
                                 .map(it ->
-                                        SingleSteps.ghostAfter(instance.setup().ghost().orElseThrow(), it, effect.step(), host.state(), effect.next()));
+                                        SingleSteps.ghostAfter(
+                                                instance.setup().ghost().orElseThrow(),
+                                                it,
+                                                effect.step(),
+                                                host.state(),
+                                                effect.next()));
                 results.add(new Result(effect.step(), effect.next(), shared, ghost));
             }
         }

@@ -1,6 +1,5 @@
 package dev.ironwright.explorer.partialorder;
 
-import dev.ironwright.protocols.Ghosts;
 import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.explorer.Step;
@@ -8,6 +7,7 @@ import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.ids.StableHash;
 import dev.ironwright.explorer.steps.ModelInvoker;
 import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
@@ -292,13 +292,15 @@ final class LocalGraphBuilder {
         }
         int actionIndex = instance.actions().indexOf(actionTransition.action);
         var idsByState = hostDataByIndex.get(hostIndex).idsByState;
-int nextStateId = requireKnownId(idsByState, actionTransition.transition.next());
-var label = ImmutableIntArray.builder().add(actionIndex).addAll(sentPacketIds);
-if (observedByGhost && Ghosts.readHostState(instance.setup())) {
-// Another step of the host then changes what the ghost observes of this one.
-label.add(requireKnownId(idsByState, state)).add(nextStateId);
-}
-transitions.add(new LocalStepOutcomes.LocalTransition(nextStateId,
+        int nextStateId = requireKnownId(idsByState, actionTransition.transition.next());
+        var label = ImmutableIntArray.builder().add(actionIndex).addAll(sentPacketIds);
+        if (observedByGhost && Ghosts.readHostState(instance.setup())) {
+            // Another step of the host then changes what the ghost observes of this one.
+            label.add(requireKnownId(idsByState, state)).add(nextStateId);
+        }
+        transitions.add(
+                new LocalStepOutcomes.LocalTransition(
+                        nextStateId,
                         sendCanonicalizer.canonicalize(IntStream.of(sentPacketIds)),
                         label.build(),
                         observedByGhost));

@@ -13,9 +13,9 @@ import java.util.Optional;
 /// @param next the state of the acting host after the step, if a ghost reads it
 public record Event(int id, int action, Step step, Optional<Object> moved, Optional<Object> next) {
 
-public Event(int eventId, int actionIndex, Step step, Optional<Object> moved) {
-this(eventId, actionIndex, step, moved, Optional.empty());
-}
+    public Event(int eventId, int actionIndex, Step step, Optional<Object> moved) {
+        this(eventId, actionIndex, step, moved, Optional.empty());
+    }
 
     public Event(int eventId, int actionIndex, Step step) {
         this(eventId, actionIndex, step, Optional.empty());

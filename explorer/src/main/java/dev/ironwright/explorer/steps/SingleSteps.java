@@ -1,11 +1,10 @@
 package dev.ironwright.explorer.steps;
 
-import dev.ironwright.protocols.Ghosts;
-import dev.ironwright.protocols.Change;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.At;
-import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.Change;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Inbox;
@@ -93,13 +92,18 @@ public final class SingleSteps {
     }
 
     /// Returns the ghost variables after a step.
-///
-/// @param before the state of the acting host, which becomes `after`
-    public static Object ghostAfter(Object initial, Object ghost, Step step, Object before, Object after) {
+    ///
+    /// @param before the state of the acting host, which becomes `after`
+    public static Object ghostAfter(
+            Object initial, Object ghost, Step step, Object before, Object after) {
         if (!(step instanceof Step.Taken taken)) {
             return ghost;
         }
-        return Ghosts.updated(initial, ghost, ModelInvoker.toHostStep(taken), new Change<>(taken.host(), before, after));
+        return Ghosts.updated(
+                initial,
+                ghost,
+                ModelInvoker.toHostStep(taken),
+                new Change<>(taken.host(), before, after));
     }
 
     private static Inbox<?> inboxOf(

@@ -114,7 +114,11 @@ final class TransitionEffects {
                         step.host(),
                         Equivalence.identity().wrap(step.action()),
                         StateEquivalence.STRICT_EQUIVALENCE.wrap(
-                                List.of(step.received(), step.sent(), event.next().flatMap(_ -> event.moved()), event.next())));
+                                List.of(
+                                        step.received(),
+                                        step.sent(),
+                                        event.next().flatMap(_ -> event.moved()),
+                                        event.next())));
         return observedEventIds.computeIfAbsent(
                 eventKey,
                 _ -> {

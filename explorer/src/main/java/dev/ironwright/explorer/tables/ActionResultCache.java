@@ -270,7 +270,12 @@ final class ActionResultCache {
                 prepared.nextId().getAsInt(),
                 prepared.writtenId().getAsInt(),
                 encodedSends,
-                new Event(eventCount++, actionTypeIndex, step, stateBefore, transitionTables.ghostTable().observedResult(prepared.move())));
+                new Event(
+                        eventCount++,
+                        actionTypeIndex,
+                        step,
+                        stateBefore,
+                        transitionTables.ghostTable().observedResult(prepared.move())));
     }
 
     /// Interns the messages of a move, and returns pairs of a channel's slot and a bundle.

@@ -147,7 +147,9 @@ public final class DeferredSteps {
                             new Event(
                                     cells.nextEventId(),
                                     cells.typeIndexOf(index),
-                                    step, Optional.of(state), tables.ghostTable().observedResult(move));
+                                    step,
+                                    Optional.of(state),
+                                    tables.ghostTable().observedResult(move));
                     var transition =
                             new Transition(event, host, move.next(), sendsOf(host, action, move));
                     boolean staysInState = tables.equivalence().equivalent(state, move.next());

@@ -1,10 +1,10 @@
 package dev.ironwright.explorer.tables;
 
-import dev.ironwright.protocols.Ghosts;
 import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.rows.Event;
+import dev.ironwright.protocols.Ghosts;
 
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -78,7 +78,9 @@ final class GhostSymmetryCheck {
         int nextPermutedGhostId = ghostTable.ghostIdAfter(permutedGhostId, permutedEvent);
         if (swap.images().id(ghostSlot, nextGhostId) != nextPermutedGhostId) {
             throw AsymmetryErrors.createMismatchError(
-                    differingClass(ghostTable.value(swap.images().id(ghostSlot, nextGhostId)), ghostTable.value(nextPermutedGhostId)),
+                    differingClass(
+                            ghostTable.value(swap.images().id(ghostSlot, nextGhostId)),
+                            ghostTable.value(nextPermutedGhostId)),
                     "ghost variables treat interchangeable hosts or values differently",
                     swap.words(),
                     describeUpdate(update.ghostId, update.event, nextGhostId),
@@ -87,11 +89,15 @@ final class GhostSymmetryCheck {
     }
 
     private static Class<?> differingClass(Object expected, Object actual) {
-var ghosts = Ghosts.in(actual);
-return ghosts.stream().filter(it -> !Ghosts.in(expected).contains(it)).findFirst().orElse(ghosts.getFirst()).getClass();
-}
+        var ghosts = Ghosts.in(actual);
+        return ghosts.stream()
+                .filter(it -> !Ghosts.in(expected).contains(it))
+                .findFirst()
+                .orElse(ghosts.getFirst())
+                .getClass();
+    }
 
-private String describeUpdate(int ghostId, Event event, int nextGhostId) {
+    private String describeUpdate(int ghostId, Event event, int nextGhostId) {
         var ghostTable = transitionTables.ghostTable();
         var stepText =
                 switch (event.step()) {

@@ -1,15 +1,16 @@
 package dev.ironwright.explorer.tables;
 
 import com.google.common.base.Equivalence;
-import dev.ironwright.protocols.Outcome;
-import dev.ironwright.protocols.Change;
-import dev.ironwright.protocols.Ghosts;
+
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.ids.Interner;
 import dev.ironwright.explorer.ids.PairMap;
 import dev.ironwright.explorer.rows.Event;
 import dev.ironwright.explorer.steps.ModelInvoker;
+import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.Ghosts;
+import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
 
@@ -26,7 +27,7 @@ final class GhostVariableTable {
     private final ModelInvoker invoker;
     private final Optional<Ghost<?>> initialGhost;
     private final boolean readsHostState;
-private final Interner ghostInterner;
+    private final Interner ghostInterner;
     private final PairMap nextGhostIds = new PairMap();
     private final Journal journal;
     private final Map<Integer, Event> eventsById = new HashMap<>();
@@ -43,7 +44,7 @@ private final Interner ghostInterner;
         this.journal = journal;
         this.invoker = invoker;
         this.initialGhost = initialGhost;
-readsHostState = Ghosts.readHostState(transitionTables.instance().setup());
+        readsHostState = Ghosts.readHostState(transitionTables.instance().setup());
         ghostInterner = new Interner("ghost", transitionTables.equivalence());
     }
 
@@ -72,12 +73,12 @@ readsHostState = Ghosts.readHostState(transitionTables.instance().setup());
     }
 
     /// Returns the acting host's next state if a ghost reads it. Otherwise an event omits it, so
-/// that it does not retain a copy of an interned state.
-Optional<Object> observedResult(Outcome.Move<?> move) {
-return readsHostState ? Optional.of(move.next()) : Optional.empty();
-}
+    /// that it does not retain a copy of an interned state.
+    Optional<Object> observedResult(Outcome.Move<?> move) {
+        return readsHostState ? Optional.of(move.next()) : Optional.empty();
+    }
 
-Interner interner() {
+    Interner interner() {
         return ghostInterner;
     }
 
@@ -134,13 +135,21 @@ Interner interner() {
     }
 
     private int ghostIdAfter(int ghostId, Step.Taken actionStep, Event event) {
-if (initialGhost.isEmpty()) { return ghostId; }
-var before = event.moved().orElseThrow();
-var host = new Change<>(actionStep.host(), before, readsHostState ? event.next().orElseThrow() : before);
-var ghost = ghostInterner.value(ghostId);
-try {
-var next = invoker.observe(initialGhost.get(), ghost, actionStep, host);
-return Equivalence.identity().equivalent(next, ghost) ? ghostId : ghostInterner.id(next);
+        if (initialGhost.isEmpty()) {
+            return ghostId;
+        }
+        var before = event.moved().orElseThrow();
+        var host =
+                new Change<>(
+                        actionStep.host(),
+                        before,
+                        readsHostState ? event.next().orElseThrow() : before);
+        var ghost = ghostInterner.value(ghostId);
+        try {
+            var next = invoker.observe(initialGhost.get(), ghost, actionStep, host);
+            return Equivalence.identity().equivalent(next, ghost)
+                    ? ghostId
+                    : ghostInterner.id(next);
         } catch (MistakeException e) {
             var errorSite =
                     e.mistake().site().member().isEmpty()

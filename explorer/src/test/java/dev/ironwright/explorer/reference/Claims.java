@@ -1,6 +1,5 @@
 package dev.ironwright.explorer.reference;
 
-import dev.ironwright.protocols.Ghosts;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 
@@ -11,6 +10,7 @@ import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Final;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Invariant;
@@ -260,7 +260,8 @@ public final class Claims {
                             .toList();
             case Component.Changes(var state) -> changes(state, before, after);
             case Component.SharedVariables _ -> after.shared().stream().toList();
-            case Component.GhostVariables(var ghost) -> after.ghost().map(it -> Ghosts.select(it, ghost)).stream().toList();
+            case Component.GhostVariables(var ghost) ->
+                    after.ghost().map(it -> Ghosts.select(it, ghost)).stream().toList();
             case Component.TheEnvironment _ ->
                     List.of(
                             instance.setup().faults().happen()
@@ -299,9 +300,15 @@ public final class Claims {
                         changes.add(
                                 new Change<>(
                                         new HostId("shared", 0), before.shared().get(), shared)));
-        after.ghost().stream().flatMap(it -> Ghosts.in(it).stream()).filter(type::isInstance).forEach(ghost ->
+        after.ghost().stream()
+                .flatMap(it -> Ghosts.in(it).stream())
+                .filter(type::isInstance)
+                .forEach(ghost ->
                         changes.add(
-                                new Change<>(new HostId("ghost", 0), Ghosts.select(before.ghost().get(), type), ghost)));
+                                new Change<>(
+                                        new HostId("ghost", 0),
+                                        Ghosts.select(before.ghost().get(), type),
+                                        ghost)));
         return changes;
     }
 }

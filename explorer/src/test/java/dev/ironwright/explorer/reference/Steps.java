@@ -1,7 +1,5 @@
 package dev.ironwright.explorer.reference;
 
-import dev.ironwright.protocols.HostGhost;
-import dev.ironwright.protocols.Ghosts;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
 
@@ -15,7 +13,9 @@ import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.Ghost.HostStep;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.HostAction;
+import dev.ironwright.protocols.HostGhost;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.HostSharedAction;
 import dev.ironwright.protocols.Hosts;
@@ -338,11 +338,22 @@ public final class Steps {
         var step = alternative.step;
         var wire = invocation.received().map(state.wire()::without).orElse(state.wire());
         var hostStep = new HostStep(step.host(), step.action(), step.received(), step.sent());
-var change = new Change<Object>(step.host(), state.hosts().get(invocation.host).state(), alternative.move.next());
+        var change =
+                new Change<Object>(
+                        step.host(),
+                        state.hosts().get(invocation.host).state(),
+                        alternative.move.next());
         var next =
                 state.with(invocation.host, alternative.move.next())
                         .with(wire.with(step.sent()))
-                        .withGhost(state.ghost().map(ghost -> updateGhost(instance.setup().ghost().orElseThrow(), ghost, hostStep, change)));
+                        .withGhost(
+                                state.ghost()
+                                        .map(ghost ->
+                                                updateGhost(
+                                                        instance.setup().ghost().orElseThrow(),
+                                                        ghost,
+                                                        hostStep,
+                                                        change)));
         return alternative
                 .move
                 .shared()
@@ -398,14 +409,24 @@ var change = new Change<Object>(step.host(), state.hosts().get(invocation.host).
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-private static Ghost<?> updateGhost(Ghost<?> initial, Ghost<?> ghost, HostStep step, Change<Object> host) {
-if (ghost instanceof Ghosts(var all)) {
-var next = new ArrayList<Ghost<?>>();
-for (int i = 0; i < all.size(); i++) { next.add(updateGhost(((Ghosts) initial).all().get(i), all.get(i), step, host)); }
-return new Ghosts(next);
-}
-if (!initial.sees(step)) { return ghost; }
-return ghost instanceof HostGhost reader && Ghosts.observedState(ghost.getClass()).orElseThrow().isInstance(host.before()) ? reader.after(step, host) : ghost.after(step);
+    private static Ghost<?> updateGhost(
+            Ghost<?> initial, Ghost<?> ghost, HostStep step, Change<Object> host) {
+        if (ghost instanceof Ghosts(var all)) {
+            var next = new ArrayList<Ghost<?>>();
+            for (int i = 0; i < all.size(); i++) {
+                next.add(updateGhost(((Ghosts) initial).all().get(i), all.get(i), step, host));
+            }
+            return new Ghosts(next);
+        }
+        if (!initial.sees(step)) {
+            return ghost;
+        }
+        return ghost instanceof HostGhost reader
+                        && Ghosts.observedState(ghost.getClass())
+                                .orElseThrow()
+                                .isInstance(host.before())
+                ? reader.after(step, host)
+                : ghost.after(step);
     }
 
     private List<Packet<?>> sent(int host, Outcome.Move<?> move) {

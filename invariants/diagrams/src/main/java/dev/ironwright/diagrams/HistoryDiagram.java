@@ -1,11 +1,11 @@
 package dev.ironwright.diagrams;
 
-import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.BrokenClaim;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.Why;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.history.History;
 import dev.ironwright.protocols.history.History.Event;
 import dev.ironwright.protocols.history.Sequential;
@@ -72,7 +72,8 @@ public record HistoryDiagram(int clientCount, int eventCount, List<Operation> op
     private static Optional<History> findHistory(Object ghost) {
         return switch (ghost) {
             case History history -> Optional.of(history);
-case Ghosts(var all) -> all.stream().flatMap(it -> findHistory(it).stream()).findFirst();
+            case Ghosts(var all) ->
+                    all.stream().flatMap(it -> findHistory(it).stream()).findFirst();
             case Record record ->
                     Records.components(record.getClass()).stream()
                             .flatMap(component ->

@@ -1,7 +1,5 @@
 package dev.ironwright.prover;
 
-import java.util.Optional;
-import dev.ironwright.protocols.history.History;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.protocols.Contract;
 import dev.ironwright.protocols.Ghost;
@@ -11,6 +9,7 @@ import dev.ironwright.protocols.Settles;
 import dev.ironwright.protocols.Temporal;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.When;
+import dev.ironwright.protocols.history.History;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Variant;
 import dev.ironwright.protocols.model.ClaimType;
@@ -42,6 +41,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A model and the claims of a request, translated to logic.
@@ -82,37 +82,56 @@ record TranslatedModel(
                         .map(it -> sizesOf(loadedModel, fixed, it))
                         .orElse(declaredSizes)
                         .enabling(selection.livenessClaims());
-        var ghosts = Values.<Ghost<?>, Class<?>>map(sizes.base().instance().setup().ghosts(), Ghost::getClass);
-var readers = Stream.concat(selection.requiredClaims().stream(), plans.withLemmas(selection.livenessClaims()).stream().filter(it -> it.is(Temporal.class)).flatMap(it -> Values.append(fullModel.assumptionsOf(it), it).stream())).toList();
-var needed = Values.filter(ghosts, ghost -> readers.stream().anyMatch(it -> reads(it, ghost)));
-var optional = Values.filter(ghosts, it -> !needed.contains(it) && !OpaqueTypes.isOpaque(it));
-if (optional.isEmpty()) { return of(fixed, sizes, plans, selection, sources, Optional.empty()); }
-if (!Rejections.areCollected() && optional.stream().noneMatch(TranslatedModel::hasHistory)) {
-try {
-return of(fixed, sizes, plans, selection, sources, Optional.empty());
-} catch (UnsupportedConstructException _) {
-// Lemmas about the other ghosts could have helped, but no step depends on them.
-}
-}
-return of(fixed, sizes, plans, selection, sources, Optional.of(needed));
-}
+        var ghosts =
+                Values.<Ghost<?>, Class<?>>map(
+                        sizes.base().instance().setup().ghosts(), Ghost::getClass);
+        var readers =
+                Stream.concat(
+                                selection.requiredClaims().stream(),
+                                plans.withLemmas(selection.livenessClaims()).stream()
+                                        .filter(it -> it.is(Temporal.class))
+                                        .flatMap(it ->
+                                                Values.append(fullModel.assumptionsOf(it), it)
+                                                        .stream()))
+                        .toList();
+        var needed =
+                Values.filter(ghosts, ghost -> readers.stream().anyMatch(it -> reads(it, ghost)));
+        var optional =
+                Values.filter(ghosts, it -> !needed.contains(it) && !OpaqueTypes.isOpaque(it));
+        if (optional.isEmpty()) {
+            return of(fixed, sizes, plans, selection, sources, Optional.empty());
+        }
+        if (!Rejections.areCollected()
+                && optional.stream().noneMatch(TranslatedModel::hasHistory)) {
+            try {
+                return of(fixed, sizes, plans, selection, sources, Optional.empty());
+            } catch (UnsupportedConstructException _) {
+                // Lemmas about the other ghosts could have helped, but no step depends on them.
+            }
+        }
+        return of(fixed, sizes, plans, selection, sources, Optional.of(needed));
+    }
 
-/// Such a ghost is translated only if a claim needs it, because its opaque calls slow a proof.
-private static boolean hasHistory(Class<?> ghost) {
-return ghost.isRecord() && Records.components(ghost).stream().anyMatch(it -> it.getType() == History.class);
-}
+    /// Such a ghost is translated only if a claim needs it, because its opaque calls slow a proof.
+    private static boolean hasHistory(Class<?> ghost) {
+        return ghost.isRecord()
+                && Records.components(ghost).stream().anyMatch(it -> it.getType() == History.class);
+    }
 
-private static boolean reads(ClaimType claim, Class<?> ghost) {
-return Stream.concat(claim.components().stream(), claim.witness().stream()).anyMatch(component -> switch (component) {
-case Component.GhostVariables(var type) -> type.isAssignableFrom(ghost);
-case Component.Changes(var state) -> state.isAssignableFrom(ghost);
-case Component.Abstraction(var _, var refinement) -> reads(refinement, ghost);
-default -> false;
-});
-}
+    private static boolean reads(ClaimType claim, Class<?> ghost) {
+        return Stream.concat(claim.components().stream(), claim.witness().stream())
+                .anyMatch(component ->
+                        switch (component) {
+                            case Component.GhostVariables(var type) -> type.isAssignableFrom(ghost);
+                            case Component.Changes(var state) -> state.isAssignableFrom(ghost);
+                            case Component.Abstraction(var _, var refinement) ->
+                                    reads(refinement, ghost);
+                            default -> false;
+                        });
+    }
 
-/// @param keptGhosts the only ghosts to translate, or empty to translate all
-private static TranslatedModel of(
+    /// @param keptGhosts the only ghosts to translate, or empty to translate all
+    private static TranslatedModel of(
             ProofRequest request,
             ModelSizes sizes,
             ProofPlans plans,

@@ -1,8 +1,8 @@
 package dev.ironwright.reports;
 
-import dev.ironwright.protocols.Ghosts;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Packet;
@@ -64,10 +64,10 @@ public final class ValueTrees {
     /// The fields of a record by name.
     public static ValueTree.RecordFields fieldsOf(Record record) {
         var fields = new LinkedHashMap<String, ValueTree>();
-if (record instanceof Ghosts ghosts) {
-ghosts.byName().forEach((name, ghost) -> fields.put(name, of(ghost)));
-return new ValueTree.RecordFields(fields, Optional.empty());
-}
+        if (record instanceof Ghosts ghosts) {
+            ghosts.byName().forEach((name, ghost) -> fields.put(name, of(ghost)));
+            return new ValueTree.RecordFields(fields, Optional.empty());
+        }
         for (var component : Records.components(record.getClass())) {
             var value = Records.get(component, record);
             if (!Records.isOmitted(component, value)) {

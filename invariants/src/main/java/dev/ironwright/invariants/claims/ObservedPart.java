@@ -1,6 +1,5 @@
 package dev.ironwright.invariants.claims;
 
-import dev.ironwright.protocols.Ghosts;
 import com.google.common.base.Equivalence;
 import com.google.common.primitives.ImmutableIntArray;
 
@@ -11,6 +10,7 @@ import dev.ironwright.explorer.tables.InboxReader;
 import dev.ironwright.explorer.tables.SlotValues;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.Packet;
 
 import java.util.ArrayList;
@@ -337,9 +337,12 @@ public sealed interface ObservedPart
     ///
     /// @param slot the index in the state vector; negative for a constant environment
     /// @param type selects one of several ghosts
-record GlobalVariables(Tables transitionTables, int slot, Class<?> type) implements ObservedPart {
+    record GlobalVariables(Tables transitionTables, int slot, Class<?> type)
+            implements ObservedPart {
 
-public GlobalVariables(Tables transitionTables, int slot) { this(transitionTables, slot, Object.class); }
+        public GlobalVariables(Tables transitionTables, int slot) {
+            this(transitionTables, slot, Object.class);
+        }
 
         @Override
         public int valueId(int[] stateBefore, int[] stateVector) {
@@ -349,12 +352,15 @@ public GlobalVariables(Tables transitionTables, int slot) { this(transitionTable
         @Override
         public Object elementValue(int elementId) {
             return slot < 0
-                    ? transitionTables.environment(elementId) : Ghosts.select(transitionTables.value(slot, elementId), type);
+                    ? transitionTables.environment(elementId)
+                    : Ghosts.select(transitionTables.value(slot, elementId), type);
         }
 
         @Override
         public Object valueInState(int[] stateBefore, int[] stateVector, SlotValues decoder) {
-            return slot < 0 ? elementValue(0) : Ghosts.select(decoder.value(slot, stateVector[slot]), type);
+            return slot < 0
+                    ? elementValue(0)
+                    : Ghosts.select(decoder.value(slot, stateVector[slot]), type);
         }
 
         @Override

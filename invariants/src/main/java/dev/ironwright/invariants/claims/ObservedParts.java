@@ -161,14 +161,17 @@ public final class ObservedParts {
                             .toList();
             case Component.Changes(var stateType) ->
                     slotsOfType(stateType)
-                            .<ObservedPart>mapToObj(
-                                    slot -> new ObservedSlotChange(transitionTables, slot, stateType))
+                            .<ObservedPart>mapToObj(slot ->
+                                    new ObservedSlotChange(transitionTables, slot, stateType))
                             .toList();
             case Component.SharedVariables _ ->
                     List.of(
                             new ObservedPart.GlobalVariables(
                                     transitionTables, transitionTables.sharedSlot()));
-            case Component.GhostVariables(var type) -> List.of(new ObservedPart.GlobalVariables(transitionTables, transitionTables.ghostSlot(), type));
+            case Component.GhostVariables(var type) ->
+                    List.of(
+                            new ObservedPart.GlobalVariables(
+                                    transitionTables, transitionTables.ghostSlot(), type));
             case Component.TheEnvironment _ ->
                     List.of(
                             new ObservedPart.GlobalVariables(

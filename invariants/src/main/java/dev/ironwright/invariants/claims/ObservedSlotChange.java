@@ -1,11 +1,11 @@
 package dev.ironwright.invariants.claims;
 
-import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.explorer.ids.AppendOnlyArray;
 import dev.ironwright.explorer.ids.PairMap;
 import dev.ironwright.explorer.tables.SlotValues;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Change;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.HostId;
 
 import java.util.List;
@@ -14,11 +14,14 @@ import java.util.List;
 /// a step, as observed by a step invariant.
 public record ObservedSlotChange(
         Tables transitionTables,
-        int slot, Class<?> type, PairMap idsByValuePair,
+        int slot,
+        Class<?> type,
+        PairMap idsByValuePair,
         AppendOnlyArray<int[]> valuePairsById)
         implements ObservedPart {
 
-    ObservedSlotChange(Tables transitionTables, int slot, Class<?> type) { this(transitionTables, slot, type, new PairMap(), new AppendOnlyArray<>());
+    ObservedSlotChange(Tables transitionTables, int slot, Class<?> type) {
+        this(transitionTables, slot, type, new PairMap(), new AppendOnlyArray<>());
     }
 
     @Override
@@ -52,15 +55,14 @@ public record ObservedSlotChange(
     @Override
     public Object valueInState(int[] stateBefore, int[] stateVector, SlotValues decoder) {
         return changeOf(
-                decoder.value(slot, stateBefore[slot]),
-                decoder.value(slot, stateVector[slot]));
+                decoder.value(slot, stateBefore[slot]), decoder.value(slot, stateVector[slot]));
     }
 
     private Change<?> changeOf(Object before, Object after) {
-return new Change<>(ownerHostId(), Ghosts.select(before, type), Ghosts.select(after, type));
-}
+        return new Change<>(ownerHostId(), Ghosts.select(before, type), Ghosts.select(after, type));
+    }
 
-private HostId ownerHostId() {
+    private HostId ownerHostId() {
         if (slot < transitionTables.hosts()) {
             return transitionTables.instance().hosts().get(slot);
         }

@@ -1,10 +1,10 @@
 package dev.ironwright.invariants.conform;
 
-import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.invariants.claims.ReadFields;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Inbox;
@@ -189,7 +189,9 @@ final class ClaimInputs {
                             .map(it ->
                                     new Change<>(
                                             it,
-                                            Ghosts.select(current.before.orElseThrow().valueOf(it), type), Ghosts.select(valueOf(it), type)))
+                                            Ghosts.select(
+                                                    current.before.orElseThrow().valueOf(it), type),
+                                            Ghosts.select(valueOf(it), type)))
                             .toList();
             case Component.GhostVariables(var type) -> List.of(Ghosts.select(valueOf(GHOST), type));
             case Component.Packets(var type) -> packetsOf(type, false);

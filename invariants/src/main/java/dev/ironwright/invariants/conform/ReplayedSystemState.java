@@ -1,12 +1,12 @@
 package dev.ironwright.invariants.conform;
 
-import dev.ironwright.protocols.Ghosts;
-import dev.ironwright.protocols.Change;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.invariants.conform.RecentSteps.ReplayedStep;
+import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Instance;
@@ -80,7 +80,7 @@ final class ReplayedSystemState {
     /// Applies a step whose delivery has been prepared.
     void applyStep(int hostIndex, Step.Taken step, Object nextState) {
         var host = new Change<>(step.host(), hostStates.get(hostIndex), nextState);
-undoLog.set(hostStates, hostIndex, nextState);
+        undoLog.set(hostStates, hostIndex, nextState);
         step.received().ifPresent(network::consume);
         step.sent().forEach(network::send);
         var oldGhostState = ghostState;
@@ -97,7 +97,8 @@ undoLog.set(hostStates, hostIndex, nextState);
 
     private Ghost<?> updateGhost(Ghost<?> currentGhost, Step.Taken step, Change<?> host) {
         var hostStep = new Ghost.HostStep(step.host(), step.action(), step.received(), step.sent());
-        return Ghosts.updated(modelInstance.setup().ghost().orElseThrow(), currentGhost, hostStep, host);
+        return Ghosts.updated(
+                modelInstance.setup().ghost().orElseThrow(), currentGhost, hostStep, host);
     }
 
     /// Returns the states of the model's own hosts, in the model's order.

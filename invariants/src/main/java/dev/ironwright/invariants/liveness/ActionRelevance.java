@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.liveness;
 
-import dev.ironwright.protocols.HostGhost;
 import dev.ironwright.invariants.Mentions;
+import dev.ironwright.protocols.HostGhost;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Component;
@@ -113,8 +113,10 @@ final class ActionRelevance {
     /// inspects particular message types, only actions that send one of those types count.
     /// Otherwise, all actions count.
     private boolean isObservedByGhost(int actionIndex, Class<?> ghostClass) {
-        if (HostGhost.class.isAssignableFrom(ghostClass)) { return true; }
-var ghostReferences = Mentions.by(ghostClass, modelInstance);
+        if (HostGhost.class.isAssignableFrom(ghostClass)) {
+            return true;
+        }
+        var ghostReferences = Mentions.by(ghostClass, modelInstance);
         var observedMessageTypes =
                 actionTypes.stream()
                         .flatMap(actionType -> actionType.message().stream())

@@ -1,8 +1,8 @@
 package dev.ironwright.invariants.scenario;
 
-import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.scenario.FieldCondition.ComparisonOperator;
+import dev.ironwright.protocols.Ghosts;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
@@ -256,8 +256,15 @@ final class StatePathResolver {
             case List<?> list when memberName.equals("last") && !list.isEmpty() ->
                     new PathResolution.ResolvedValue(
                             list.getLast(), AnswerTypes.typeArgument(type, 0));
-            case Ghosts ghosts -> Optional.ofNullable(ghosts.byName().get(memberName)).<PathResolution>map(PathResolution.ResolvedValue::new).orElseGet(() -> new PathResolution.Unresolved("there is no ghost %s; use one of %s".formatted(memberName, ghosts.byName().keySet())));
-case Record record -> resolveRecordMember(record, type, memberName);
+            case Ghosts ghosts ->
+                    Optional.ofNullable(ghosts.byName().get(memberName))
+                            .<PathResolution>map(PathResolution.ResolvedValue::new)
+                            .orElseGet(() ->
+                                    new PathResolution.Unresolved(
+                                            "there is no ghost %s; use one of %s"
+                                                    .formatted(
+                                                            memberName, ghosts.byName().keySet())));
+            case Record record -> resolveRecordMember(record, type, memberName);
             default ->
                     new PathResolution.Unresolved(
                             "there is no %s in %s"

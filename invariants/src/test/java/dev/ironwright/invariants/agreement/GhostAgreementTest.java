@@ -47,12 +47,15 @@ class GhostAgreementTest {
 
         public record Bounds(@Default("0") int seed, @Default("1000000") int rarity) {
             int roll(int sides, int... inputs) {
-                return new SplittableRandom(((long) seed << 32) + Arrays.hashCode(inputs)).nextInt(sides);
+                return new SplittableRandom(((long) seed << 32) + Arrays.hashCode(inputs))
+                        .nextInt(sides);
             }
         }
 
         public record Node(int left, int right) {
-            int code() { return 3 * left + right; }
+            int code() {
+                return 3 * left + right;
+            }
         }
 
         public record Sink(boolean hasHeard) {}
@@ -67,19 +70,26 @@ class GhostAgreementTest {
 
             @Override
             public Trail after(HostStep step, Change<Node> host) {
-                return new Trail(bounds, bounds.roll(4, 1, n, host.before().code(), host.after().code()));
+                return new Trail(
+                        bounds, bounds.roll(4, 1, n, host.before().code(), host.after().code()));
             }
 
             @Override
-            public Trail after(HostStep step) { return new Trail(bounds, (n + 1) % 4); }
+            public Trail after(HostStep step) {
+                return new Trail(bounds, (n + 1) % 4);
+            }
         }
 
         public record Parity(boolean isOdd) implements Ghost<Parity> {
             @Override
-            public boolean sees(HostStep step) { return step.received().isPresent(); }
+            public boolean sees(HostStep step) {
+                return step.received().isPresent();
+            }
 
             @Override
-            public Parity after(HostStep step) { return new Parity(!isOdd); }
+            public Parity after(HostStep step) {
+                return new Parity(!isOdd);
+            }
         }
 
         @Override
@@ -95,14 +105,21 @@ class GhostAgreementTest {
         public record Left() implements HostAction<Node> {
             @Override
             public Outcome<Node> step(Node self, Local at) {
-                return self.left > 0 ? skip("done") : oneOf(List.of(Outcome.to(new Node(1, self.right)), Outcome.to(new Node(2, self.right))));
+                return self.left > 0
+                        ? skip("done")
+                        : oneOf(
+                                List.of(
+                                        Outcome.to(new Node(1, self.right)),
+                                        Outcome.to(new Node(2, self.right))));
             }
         }
 
         public record Right() implements HostAction<Node> {
             @Override
             public Outcome<Node> step(Node self, Local at) {
-                return self.right > 0 ? skip("done") : to(new Node(self.left, 1)).send(at.host(Sink.class), new Note());
+                return self.right > 0
+                        ? skip("done")
+                        : to(new Node(self.left, 1)).send(at.host(Sink.class), new Note());
             }
         }
 
@@ -115,33 +132,48 @@ class GhostAgreementTest {
 
         public record OfState(Trail trail, Bounds bounds) implements Invariant {
             @Override
-            public boolean holds() { return bounds.roll(bounds.rarity, 2, trail.n) > 0; }
+            public boolean holds() {
+                return bounds.roll(bounds.rarity, 2, trail.n) > 0;
+            }
         }
 
-        public record OfBoth(Trail trail, Parity parity, At<Sink> sink, Bounds bounds) implements Invariant {
+        public record OfBoth(Trail trail, Parity parity, At<Sink> sink, Bounds bounds)
+                implements Invariant {
             @Override
-            public boolean holds() { return (sink.state().hasHeard || !parity.isOdd) && bounds.roll(4 * bounds.rarity, 3, trail.n, parity.isOdd ? 1 : 0) > 0; }
+            public boolean holds() {
+                return (sink.state().hasHeard || !parity.isOdd)
+                        && bounds.roll(4 * bounds.rarity, 3, trail.n, parity.isOdd ? 1 : 0) > 0;
+            }
         }
 
         public record OfStep(Change<Trail> trail, Bounds bounds) implements StepInvariant {
             @Override
-            public boolean holds() { return bounds.roll(4 * bounds.rarity, 4, trail.before().n, trail.after().n) > 0; }
+            public boolean holds() {
+                return bounds.roll(4 * bounds.rarity, 4, trail.before().n, trail.after().n) > 0;
+            }
         }
     }
 
     @Test
-    void searchesAgreeWithTheReference() { assertAgreement(0, 4); }
+    void searchesAgreeWithTheReference() {
+        assertAgreement(0, 4);
+    }
 
     @Tag("long")
     @Test
-    void searchesAgreeOnFurtherSeeds() { assertAgreement(4, 30); }
+    void searchesAgreeOnFurtherSeeds() {
+        assertAgreement(4, 30);
+    }
 
     /// Ghosts that see one action let partial-order reduction postpone the other, which it must not.
     @Test
     void partialOrderReductionReachesEveryGhostValue() {
         for (int seed = 0; seed < 150; seed++) {
             var instance = instance(seed, 4).claiming(List.of("OfState"));
-            assertEquals(labelOf(instance, PLAN.withPartialOrder(Plan.PartialOrder.OFF)), labelOf(instance, PLAN.withPartialOrder(Plan.PartialOrder.ON)), "seed " + seed);
+            assertEquals(
+                    labelOf(instance, PLAN.withPartialOrder(Plan.PartialOrder.OFF)),
+                    labelOf(instance, PLAN.withPartialOrder(Plan.PartialOrder.ON)),
+                    "seed " + seed);
         }
     }
 
@@ -153,17 +185,26 @@ class GhostAgreementTest {
             Agreement.inEveryMode(instance, unreduced);
             SymbolicAgreement.assertAgreement(instance, unreduced, 10_000);
             var expected = Agreement.check(instance, unreduced);
-            var byHostSets = Agreement.check(instance, unreduced.withOrder(Order.HOST_SETS).withMany(1));
+            var byHostSets =
+                    Agreement.check(instance, unreduced.withOrder(Order.HOST_SETS).withMany(1));
             assertEquals(expected.verdict().label(), byHostSets.verdict().label());
-            assertEquals(expected.verdict().label(), labelOf(instance, PLAN.withSymmetry(Plan.Symmetry.ON)));
+            assertEquals(
+                    expected.verdict().label(),
+                    labelOf(instance, PLAN.withSymmetry(Plan.Symmetry.ON)));
             verdicts.add(expected.verdict().getClass());
         }
-        assertTrue(verdicts.contains(Verdict.Holds.class) && verdicts.size() == 2, verdicts::toString);
+        assertTrue(
+                verdicts.contains(Verdict.Holds.class) && verdicts.size() == 2, verdicts::toString);
     }
 
-    private static String labelOf(Instance instance, Plan plan) { return Agreement.check(instance, plan).verdict().label(); }
+    private static String labelOf(Instance instance, Plan plan) {
+        return Agreement.check(instance, plan).verdict().label();
+    }
 
     private static Instance instance(int seed, int rarity) {
-        return Model.of(Watched.class).within(Map.of("seed", "" + seed, "rarity", "" + rarity), Optional.of(Network.values()[seed % 5]));
+        return Model.of(Watched.class)
+                .within(
+                        Map.of("seed", "" + seed, "rarity", "" + rarity),
+                        Optional.of(List.of(Network.values()).get(seed % 5)));
     }
 }

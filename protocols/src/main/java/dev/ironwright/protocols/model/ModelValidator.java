@@ -1,9 +1,9 @@
 package dev.ironwright.protocols.model;
 
-import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.Capacity;
 import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Faults;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.Setup;
@@ -34,7 +34,7 @@ record ModelValidator(Setup setup) {
             checkSpecification(model.type());
         }
         setup.ghosts().forEach(ghost -> checkObservedState(ghost.getClass()));
-setup.faults().crashes().forEach(faultSetting -> checkCrashes(model, faultSetting));
+        setup.faults().crashes().forEach(faultSetting -> checkCrashes(model, faultSetting));
         setup.faults().clocks().ifPresent(faultSetting -> checkClocks(model, faultSetting));
         if (Capacity.of(setup).isPresent() && !setup.network().consumes()) {
             throw Mistake.malformed(
@@ -217,28 +217,41 @@ setup.faults().crashes().forEach(faultSetting -> checkCrashes(model, faultSettin
     }
 
     /// A ghost that names no role would never be updated, and its claims would hold vacuously.
-private void checkObservedState(Class<?> ghostClass) {
-var undeclared = Ghosts.observedState(ghostClass).flatMap(it -> findUndeclaredType(it, roleStateClasses()));
-if (undeclared.isPresent()) {
-throw Mistake.malformed(ghostClass, "the ghost %s reads hosts of the type %s, but the setup declares %s".formatted(ghostClass.getSimpleName(), undeclared.get().getSimpleName(), formatTypeNames(roleStateClasses())),
-"For HostGhost, use the state class passed to `hosts(…)`.");
-}
-}
+    private void checkObservedState(Class<?> ghostClass) {
+        var undeclared =
+                Ghosts.observedState(ghostClass)
+                        .flatMap(it -> findUndeclaredType(it, roleStateClasses()));
+        if (undeclared.isPresent()) {
+            throw Mistake.malformed(
+                    ghostClass,
+                    "the ghost %s reads hosts of the type %s, but the setup declares %s"
+                            .formatted(
+                                    ghostClass.getSimpleName(),
+                                    undeclared.get().getSimpleName(),
+                                    formatTypeNames(roleStateClasses())),
+                    "For HostGhost, use the state class passed to `hosts(…)`.");
+        }
+    }
 
-private void checkOneGhost(ClaimType claim, Component component) {
-Class<?> type = switch (component) {
-case Component.GhostVariables(var ghostClass) -> ghostClass;
-case Component.Changes(var stateClass) -> stateClass;
-default -> Void.class;
-};
-if (setup.ghosts().stream().filter(type::isInstance).count() > 1) {
-throw Mistake.malformed(claim.record(), "the claim %s reads a %s, but several ghosts have that type".formatted(claim.name(), type.getSimpleName()),
-"Use the record of one ghost as the component's type.");
-}
-}
+    private void checkOneGhost(ClaimType claim, Component component) {
+        Class<?> type =
+                switch (component) {
+                    case Component.GhostVariables(var ghostClass) -> ghostClass;
+                    case Component.Changes(var stateClass) -> stateClass;
+                    default -> Void.class;
+                };
+        if (setup.ghosts().stream().filter(type::isInstance).count() > 1) {
+            throw Mistake.malformed(
+                    claim.record(),
+                    "the claim %s reads a %s, but several ghosts have that type"
+                            .formatted(claim.name(), type.getSimpleName()),
+                    "Use the record of one ghost as the component's type.");
+        }
+    }
 
-private void check(ClaimType claimType) {
-Stream.concat(claimType.components().stream(), claimType.witness().stream()).forEach(it -> checkOneGhost(claimType, it));
+    private void check(ClaimType claimType) {
+        Stream.concat(claimType.components().stream(), claimType.witness().stream())
+                .forEach(it -> checkOneGhost(claimType, it));
         Stream.concat(claimType.components().stream(), claimType.witness().stream())
                 .flatMap(component -> findUndeclaredType(component).stream())
                 .findFirst()
@@ -304,7 +317,8 @@ Stream.concat(claimType.components().stream(), claimType.witness().stream()).for
     }
 
     private Stream<Class<?>> sharedAndGhostTypes() {
-        return Stream.concat(setup.shared().stream(), setup.ghosts().stream()).map(Object::getClass);
+        return Stream.concat(setup.shared().stream(), setup.ghosts().stream())
+                .map(Object::getClass);
     }
 
     private static String formatTypeNames(Stream<Class<?>> types) {

@@ -1,9 +1,9 @@
 package dev.ironwright.explorer.internal.simulation;
 
-import dev.ironwright.protocols.Ghosts;
 import com.google.common.collect.Iterables;
 
 import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.model.Records;
 
@@ -105,12 +105,14 @@ final class FieldReader {
 
     private Reader readerOf(@Nullable Object example, boolean isShared) {
         if (example instanceof Ghosts(var all)) {
-var readers = all.stream().map(it -> readerOf(it, false)).toList();
-return (value, entity) -> {
-for (int i = 0; value != null && i < readers.size(); i++) { readers.get(i).read(Ghosts.in(value).get(i), entity); }
-};
-}
-if (example instanceof Record record && hasFields(record)) {
+            var readers = all.stream().map(it -> readerOf(it, false)).toList();
+            return (value, entity) -> {
+                for (int i = 0; value != null && i < readers.size(); i++) {
+                    readers.get(i).read(Ghosts.in(value).get(i), entity);
+                }
+            };
+        }
+        if (example instanceof Record record && hasFields(record)) {
             return recordReader(record, isShared);
         }
         if (isShared

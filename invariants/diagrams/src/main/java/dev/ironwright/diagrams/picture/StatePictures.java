@@ -1,6 +1,5 @@
 package dev.ironwright.diagrams.picture;
 
-import dev.ironwright.protocols.Ghosts;
 import com.google.common.collect.Lists;
 import com.google.common.collect.MapMaker;
 
@@ -13,6 +12,7 @@ import dev.ironwright.explorer.steps.Watchdog;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Colour;
 import dev.ironwright.protocols.Environment;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Inbox;
@@ -379,7 +379,8 @@ public final class StatePictures {
                             .<Object>map(host -> inboxOf(host, messageType, state))
                             .toList();
             case Component.SharedVariables _ -> state.shared().stream().toList();
-            case Component.GhostVariables(var type) -> state.ghost().map(it -> Ghosts.select(it, type)).stream().toList();
+            case Component.GhostVariables(var type) ->
+                    state.ghost().map(it -> Ghosts.select(it, type)).stream().toList();
             case Component.TheEnvironment _ ->
                     List.of(
                             state.environment()

@@ -1,8 +1,8 @@
 package dev.ironwright.invariants.induction;
 
-import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.protocols.Final;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.Witnessed;
@@ -43,10 +43,14 @@ record ModelSlicer(Instance fullInstance) {
                 .filter(claim -> keepsRefinements && claim.is(Refinement.class))
                 .filter(claim -> needsGhost || !readsGhost(claim))
                 .forEach(claim -> claimNames.add(claim.name()));
-        if (needsGhost && (fullInstance.setup().ghosts().size() > 1 || Ghosts.readHostState(fullInstance.setup()))) {
-throw new InductionException("induction supports only one ghost, which must not read a host's state. Use prove, or name claims that read no ghost.");
-}
-var setup = needsGhost ? fullInstance.setup() : fullInstance.setup().withoutGhost();
+        if (needsGhost
+                && (fullInstance.setup().ghosts().size() > 1
+                        || Ghosts.readHostState(fullInstance.setup()))) {
+            throw new InductionException(
+                    "induction supports only one ghost, which must not read a host's state. Use"
+                            + " prove, or name claims that read no ghost.");
+        }
+        var setup = needsGhost ? fullInstance.setup() : fullInstance.setup().withoutGhost();
         return new Instance(
                 withOnlyClaims(claimNames),
                 fullInstance.bounds(),

@@ -113,7 +113,9 @@ record LemmaFormula(Lemma lemma, TransitionSystem system) implements Property {
             case PACKET -> state.packetsOf(type);
             case VARIABLES ->
                     SymbolicCollection.of(
-                            Ghost.class.isAssignableFrom(type) ? state.ghost(type) : state.shared());
+                            Ghost.class.isAssignableFrom(type)
+                                    ? state.ghost(type)
+                                    : state.shared());
         };
     }
 

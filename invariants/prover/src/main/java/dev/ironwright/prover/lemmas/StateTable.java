@@ -1,7 +1,5 @@
 package dev.ironwright.prover.lemmas;
 
-import dev.ironwright.protocols.Ghost;
-import dev.ironwright.protocols.Ghosts;
 import com.google.common.collect.Lists;
 
 import dev.ironwright.explorer.GlobalState;
@@ -12,6 +10,8 @@ import dev.ironwright.invariants.induction.learner.State;
 import dev.ironwright.invariants.induction.learner.ValueDomain;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Clock;
+import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Values;
@@ -70,7 +70,8 @@ final class StateTable {
         return shared;
     }
 
-    List<Sort> ghosts() { return ghosts;
+    List<Sort> ghosts() {
+        return ghosts;
     }
 
     boolean keepsCopies() {
@@ -134,7 +135,11 @@ final class StateTable {
         state.network().forEach(it -> send(members, data.of(it)));
         shared.ifPresent(
                 it -> members[it.index()] = new Datum[] {data.of(state.shared().orElseThrow())});
-        ghosts.forEach(it -> members[it.index()] = new Datum[] {data.of(Ghosts.select(state.ghost().orElseThrow(), it.type()))});
+        ghosts.forEach(it ->
+                members[it.index()] =
+                        new Datum[] {
+                            data.of(Ghosts.select(state.ghost().orElseThrow(), it.type()))
+                        });
         var bounds = data.of(size.instance().bounds());
         sizes.putIfAbsent(bounds, size);
         return new State(data, bounds, members, null);
@@ -159,7 +164,8 @@ final class StateTable {
                 hosts,
                 packets,
                 shared.map(variables),
-                Ghosts.of(Values.map(ghosts, it -> (Ghost<?>) variables.apply(it))).map(Object.class::cast),
+                Ghosts.of(Values.map(ghosts, it -> (Ghost<?>) variables.apply(it)))
+                        .map(Object.class::cast),
                 hasClocks
                         ? Optional.of(CounterexampleReader.environmentWith(clocks))
                         : Optional.empty());

@@ -1,6 +1,5 @@
 package dev.ironwright.prover.lemmas;
 
-import dev.ironwright.protocols.Ghosts;
 import static dev.ironwright.prover.lemmas.StateTable.destinationOf;
 import static dev.ironwright.prover.lemmas.StateTable.idOf;
 import static dev.ironwright.prover.lemmas.StateTable.messageOf;
@@ -15,7 +14,7 @@ import dev.ironwright.invariants.induction.learner.Sort;
 import dev.ironwright.invariants.induction.learner.State;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Faults;
-import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.ReadHosts;
 import dev.ironwright.protocols.ReadInbox;
@@ -307,8 +306,16 @@ final class StepSampler {
         effect.shared.ifPresent(
                 it -> StateTable.replace(members, table.shared().orElseThrow(), 0, it));
         for (var sort : table.ghosts()) {
-var ghost = state.membersOf(sort)[0].object();
-var next = SingleSteps.ghostAfter(Ghosts.select(table.sizeOf(state).instance().setup().ghost().orElseThrow(), sort.type()), ghost, effect.step, hostStateOf(state.membersOf(action.role)[index]), hostStateOf(effect.host));
+            var ghost = state.membersOf(sort)[0].object();
+            var next =
+                    SingleSteps.ghostAfter(
+                            Ghosts.select(
+                                    table.sizeOf(state).instance().setup().ghost().orElseThrow(),
+                                    sort.type()),
+                            ghost,
+                            effect.step,
+                            hostStateOf(state.membersOf(action.role)[index]),
+                            hostStateOf(effect.host));
             if (!next.equals(ghost)) {
                 StateTable.replace(members, sort, 0, table.datumOf(next));
             }
@@ -316,5 +323,7 @@ var next = SingleSteps.ghostAfter(Ghosts.select(table.sizeOf(state).instance().s
         return state.then(members);
     }
 
-private static Object hostStateOf(Datum actor) { return actor.object() instanceof At<?> host ? host.state() : actor.object(); }
+    private static Object hostStateOf(Datum actor) {
+        return actor.object() instanceof At<?> host ? host.state() : actor.object();
+    }
 }

@@ -1,8 +1,5 @@
 package dev.ironwright.prover.library;
 
-import dev.ironwright.protocols.history.Register;
-import dev.ironwright.protocols.history.KeyValueMap;
-import dev.ironwright.protocols.history.Counter;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.Clock;
@@ -11,6 +8,9 @@ import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.history.Counter;
+import dev.ironwright.protocols.history.KeyValueMap;
+import dev.ironwright.protocols.history.Register;
 import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.value.Choices;
 import dev.ironwright.prover.value.Equality;
@@ -51,8 +51,14 @@ public final class Library {
                     Outcome.Send.class,
                     Change.class,
                     Clock.class,
-// The operations that a History records.
-Counter.Increment.class, Counter.Get.class, KeyValueMap.Get.class, KeyValueMap.Put.class, KeyValueMap.Remove.class, Register.Read.class, Register.Write.class);
+                    // The operations that a History records.
+                    Counter.Increment.class,
+                    Counter.Get.class,
+                    KeyValueMap.Get.class,
+                    KeyValueMap.Put.class,
+                    KeyValueMap.Remove.class,
+                    Register.Read.class,
+                    Register.Write.class);
 
     private Library() {}
 

@@ -1,6 +1,5 @@
 package dev.ironwright.prover.library;
 
-import java.util.Map;
 import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.prover.logic.Term;
@@ -16,6 +15,7 @@ import dev.ironwright.prover.value.UnsupportedConstructException;
 import dev.ironwright.prover.value.Value;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -76,7 +76,9 @@ final class SetupMethods {
             case "clocks/2" -> layout.withClocks(Limits.of(call.integer(0), call.integer(1)));
             case "withoutFaults/0" -> layout.withFaults(SymbolicFaults.NONE);
             case "ghost/1" ->
-                    isOpaque(call.argument(0)) ? layout : layout.withGhost(ghostClassOf(call.argument(0)), call.argument(0));
+                    isOpaque(call.argument(0))
+                            ? layout
+                            : layout.withGhost(ghostClassOf(call.argument(0)), call.argument(0));
             case "withoutGhost/0" -> layout.withGhosts(Map.of());
             case "where/2", "where/3" -> layout.withRestrictedInitialStates();
             default -> throw new UnsupportedConstructException("the setting Setup." + call.name());
@@ -84,12 +86,18 @@ final class SetupMethods {
     }
 
     private static Class<?> ghostClassOf(Value ghost) {
-if (ghost instanceof Value.Choice choice && ghostClassOf(choice.ifTrue()) == ghostClassOf(choice.ifFalse())) { return ghostClassOf(choice.ifTrue()); }
-if (ghost instanceof Value.Composite composite) { return composite.type(); }
-throw new UnsupportedConstructException("a ghost whose class depends on a bound", "Declare one record as the ghost.");
-}
+        if (ghost instanceof Value.Choice choice
+                && ghostClassOf(choice.ifTrue()) == ghostClassOf(choice.ifFalse())) {
+            return ghostClassOf(choice.ifTrue());
+        }
+        if (ghost instanceof Value.Composite composite) {
+            return composite.type();
+        }
+        throw new UnsupportedConstructException(
+                "a ghost whose class depends on a bound", "Declare one record as the ghost.");
+    }
 
-/// Opaque ghost variables are left out, because no step depends on them.
+    /// Opaque ghost variables are left out, because no step depends on them.
     private static boolean isOpaque(Value ghost) {
         return ghost instanceof Value.Scalar scalar && OpaqueTypes.isOpaque(scalar.type());
     }

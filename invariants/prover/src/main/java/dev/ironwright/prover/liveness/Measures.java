@@ -90,8 +90,9 @@ final class Measures {
                 .ifPresent(type -> all.add(type, new Place("shared", SymbolicState::shared)));
         system.messageClasses().forEach(all::addPackets);
         for (var type : system.ghostClasses()) {
-var name = system.ghostClasses().size() == 1 ? "ghost" : type.getSimpleName();
-all.add(type, new Place(name, state -> state.ghost(type))); }
+            var name = system.ghostClasses().size() == 1 ? "ghost" : type.getSimpleName();
+            all.add(type, new Place(name, state -> state.ghost(type)));
+        }
         return all.measures;
     }
 

@@ -1,10 +1,10 @@
 package dev.ironwright.prover.liveness;
 
-import dev.ironwright.protocols.Values;
 import static dev.ironwright.prover.logic.Terms.equal;
 import static dev.ironwright.prover.logic.Terms.not;
 import static dev.ironwright.prover.logic.Terms.or;
 
+import dev.ironwright.protocols.Values;
 import dev.ironwright.prover.logic.Term;
 import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.source.CollectionOrders;
@@ -58,7 +58,12 @@ final class StepChanges {
         return or(
                 CollectionOrders.mayDiffer(step.input(), step.move().field(0)),
                 CollectionOrders.mayDiffer(state.shared(), step.after().shared()),
-                or(Values.map(system.ghostClasses(), it -> CollectionOrders.mayDiffer(state.ghost(it), step.after().ghost(it)))),
+                or(
+                        Values.map(
+                                system.ghostClasses(),
+                                it ->
+                                        CollectionOrders.mayDiffer(
+                                                state.ghost(it), step.after().ghost(it)))),
                 sends.anyMatch(CollectionOrders::hasOrder));
     }
 }

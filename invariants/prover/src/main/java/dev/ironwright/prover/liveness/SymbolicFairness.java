@@ -343,7 +343,14 @@ public final class SymbolicFairness {
             SymbolicStep step,
             Function<Value, Term> isSelected) {
         var changesGhost =
-                layout.initialGhosts().isEmpty() || system.evaluator().opaqueCode().mayOmitGhost() ? declares("ghost") : or(Values.map(system.ghostClasses(), it -> StepChanges.differ(state.ghost(it), step.after().ghost(it))));
+                layout.initialGhosts().isEmpty() || system.evaluator().opaqueCode().mayOmitGhost()
+                        ? declares("ghost")
+                        : or(
+                                Values.map(
+                                        system.ghostClasses(),
+                                        it ->
+                                                StepChanges.differ(
+                                                        state.ghost(it), step.after().ghost(it))));
         boolean mayReorder = layout.network().ordered() && step.received() != Marker.UNDEFINED;
         return Failures.and(
                 fairStep.covers(step),

@@ -64,7 +64,8 @@ final class Expressions {
 
     /// Returns the ghost code, if the translation omits it.
     Optional<GhostCode> omittedGhost() {
-        return Optional.of(new GhostCode(sources, evaluator.opaqueCode())).filter(_ -> evaluator.opaqueCode().hidesGhost());
+        return Optional.of(new GhostCode(sources, evaluator.opaqueCode()))
+                .filter(_ -> evaluator.opaqueCode().hidesGhost());
     }
 
     Patterns patterns() {

@@ -23,7 +23,9 @@ record GhostCode(SourceIndex sources, OpaqueCode opaqueCode) {
                 && SourceIndex.ownerOf(sources.elementOf(call))
                         .toString()
                         .equals(Setup.class.getName())
-                && opaqueCode.hidesGhost(sources.erasureOf(sources.typeOf(call.getArguments().getFirst()))) && changesNothing(call.getArguments().getFirst());
+                && opaqueCode.hidesGhost(
+                        sources.erasureOf(sources.typeOf(call.getArguments().getFirst())))
+                && changesNothing(call.getArguments().getFirst());
     }
 
     /// Returns true if only such a call reads the value that a local variable gets.

@@ -1,15 +1,14 @@
 package dev.ironwright.prover.source;
 
-import dev.ironwright.protocols.Ghost;
-import dev.ironwright.protocols.history.History;
-import java.util.function.Predicate;
 import com.sun.source.tree.MethodTree;
 
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Claim;
+import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Opaque;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.history.History;
 import dev.ironwright.prover.value.Failures;
 import dev.ironwright.prover.value.OpaqueTypes;
 import dev.ironwright.prover.value.SymbolicClocks;
@@ -30,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.BaseStream;
 import java.util.stream.Stream;
@@ -48,7 +48,7 @@ public final class OpaqueCode {
                     + " Contract.";
 
     private static final String GHOST = "the ghost variables";
-private static final String UNREAD_GHOSTS = "the ghosts that no requested claim reads";
+    private static final String UNREAD_GHOSTS = "the ghosts that no requested claim reads";
 
     private final SourceIndex sources;
     private final PurityCheck purityCheck;
@@ -58,7 +58,7 @@ private static final String UNREAD_GHOSTS = "the ghosts that no requested claim 
     private final Map<Element, UnknownCalls.Callee> calleesByMember = new HashMap<>();
     private Predicate<Class<?>> isHiddenGhost = _ -> false;
 
-private final Set<String> names = new TreeSet<>();
+    private final Set<String> names = new TreeSet<>();
     private BiConsumer<Element, List<Value>> observer = (_, _) -> {};
 
     OpaqueCode(SourceIndex sources) {
@@ -125,10 +125,13 @@ private final Set<String> names = new TreeSet<>();
                 member,
                 _ ->
                         opaqueTypes.contains(SourceIndex.ownerOf(member))
-                                || isOfHistory(member) || member.getAnnotation(Opaque.class) != null);
+                                || isOfHistory(member)
+                                || member.getAnnotation(Opaque.class) != null);
     }
 
-private static boolean isOfHistory(Element member) { return SourceIndex.ownerOf(member).toString().equals(History.class.getName()); }
+    private static boolean isOfHistory(Element member) {
+        return SourceIndex.ownerOf(member).toString().equals(History.class.getName());
+    }
 
     public static boolean isArbitrary(UnknownCalls.Callee callee) {
         return callee.key() instanceof Element member && isArbitrary(member);
@@ -149,17 +152,21 @@ private static boolean isOfHistory(Element member) { return SourceIndex.ownerOf(
     }
 
     /// Treats all ghosts but these as opaque, so that the translation omits them.
-public void hideGhostsExcept(List<Class<?>> kept) {
-isHiddenGhost = type -> kept.stream().noneMatch(type::isAssignableFrom);
-names.add(kept.isEmpty() ? GHOST : UNREAD_GHOSTS);
-}
+    public void hideGhostsExcept(List<Class<?>> kept) {
+        isHiddenGhost = type -> kept.stream().noneMatch(type::isAssignableFrom);
+        names.add(kept.isEmpty() ? GHOST : UNREAD_GHOSTS);
+    }
 
-/// Returns true if the translation may lack a ghost that the setup declares.
-public boolean mayOmitGhost() {
-return hidesGhost() || opaqueTypes.stream().anyMatch(it -> Ghost.class.isAssignableFrom(sources.classOf(it)));
-}
+    /// Returns true if the translation may lack a ghost that the setup declares.
+    public boolean mayOmitGhost() {
+        return hidesGhost()
+                || opaqueTypes.stream()
+                        .anyMatch(it -> Ghost.class.isAssignableFrom(sources.classOf(it)));
+    }
 
-boolean hidesGhost(Class<?> declaredType) { return isHiddenGhost.test(declaredType); }
+    boolean hidesGhost(Class<?> declaredType) {
+        return isHiddenGhost.test(declaredType);
+    }
 
     boolean hidesGhost() {
         return names.contains(GHOST) || names.contains(UNREAD_GHOSTS);
@@ -337,10 +344,14 @@ boolean hidesGhost(Class<?> declaredType) { return isHiddenGhost.test(declaredTy
                         .map(it -> sources.erasureOf(it.asType()))
                         .toArray(Class<?>[]::new);
         Arrays.stream(parameters).forEach(OpaqueCode::requireDataType);
-        if (isOfHistory(member)) { names.add(owner.getSimpleName()); } else { purityCheck.check(member);
-        if (!opaqueTypes.contains(SourceIndex.ownerOf(member))) {
-            names.add(name);
-        } }
+        if (isOfHistory(member)) {
+            names.add(owner.getSimpleName());
+        } else {
+            purityCheck.check(member);
+            if (!opaqueTypes.contains(SourceIndex.ownerOf(member))) {
+                names.add(name);
+            }
+        }
         try {
             if (member.getKind() == ElementKind.CONSTRUCTOR) {
                 var constructor = owner.getDeclaredConstructor(parameters);

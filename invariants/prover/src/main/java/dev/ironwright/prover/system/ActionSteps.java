@@ -1,15 +1,13 @@
 package dev.ironwright.prover.system;
 
-import java.util.function.Supplier;
-import java.util.Arrays;
-import java.util.Objects;
 import com.google.common.collect.Maps;
+
 import dev.ironwright.protocols.Change;
-import dev.ironwright.protocols.HostGhost;
-import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.HostAction;
+import dev.ironwright.protocols.HostGhost;
 import dev.ironwright.protocols.HostSharedAction;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Inbox;
@@ -37,10 +35,13 @@ import dev.ironwright.prover.value.Value.Marker;
 import dev.ironwright.prover.value.Value.OptionalValue;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The steps of one action from one state.
@@ -168,7 +169,15 @@ record ActionSteps(
                                                         move.field(0))
                                                 .withShared(sharedAfter(move));
                                 var after =
-                                        communicate(moved, role, Value.composite(Change.class, hostId, hostState, move.field(0)), action,
+                                        communicate(
+                                                moved,
+                                                role,
+                                                Value.composite(
+                                                        Change.class,
+                                                        hostId,
+                                                        hostState,
+                                                        move.field(0)),
+                                                action,
                                                 received,
                                                 move.field(1).elements());
                                 return condition.apply(
@@ -260,42 +269,59 @@ record ActionSteps(
 
     /// Applies a host's step to the network and to the ghost variables.
     private SymbolicState communicate(
-            SymbolicState moved, Role role, Value change, Value action, Value receivedPacket, SymbolicCollection sends) {
-var hostId = change.field(0);
+            SymbolicState moved,
+            Role role,
+            Value change,
+            Value action,
+            Value receivedPacket,
+            SymbolicCollection sends) {
+        var hostId = change.field(0);
         var sentPackets = SymbolicNetwork.sentBy(hostId, sends);
         messageClasses.register(sentPackets);
         SymbolicNetwork.requireDestinations(sentPackets, system.layout());
         var received =
                 new OptionalValue(Terms.truth(receivedPacket != Marker.UNDEFINED), receivedPacket);
         var step = Value.composite(Ghost.HostStep.class, hostId, action, received, sentPackets);
-        var nextGhosts = Maps.toMap(system.ghostClasses(), it -> ghostAfter(it, role, step, change));
-return moved.withGhosts(nextGhosts)
+        var nextGhosts =
+                Maps.toMap(system.ghostClasses(), it -> ghostAfter(it, role, step, change));
+        return moved.withGhosts(nextGhosts)
                 .withNetwork(state.network().after(receivedPacket, sentPackets));
     }
 
     private Value ghostAfter(Class<?> type, Role role, Value step, Value change) {
-var evaluator = system.evaluator();
-var initial = Objects.requireNonNull(system.layout().initialGhosts().get(type));
-var ghost = state.ghost(type);
-var observedState = Ghosts.observedState(type);
-Supplier<Value> update;
-if (observedState.filter(it -> it.isAssignableFrom(role.stateClass())).isPresent()) {
-update = () -> evaluator.call(ghost, HostGhost.class, "after", step, change);
-} else if (observedState.isPresent() && !overridesPlainUpdate(type)) {
-return ghost;
-} else {
-update = () -> evaluator.call(ghost, Ghost.class, "after", step);
-}
-var next = Choices.branch(evaluator.call(initial, Ghost.class, "sees", step).condition(), update, () -> ghost);
-requireClass(next, type);
-return next;
-}
+        var evaluator = system.evaluator();
+        var initial = Objects.requireNonNull(system.layout().initialGhosts().get(type));
+        var ghost = state.ghost(type);
+        var observedState = Ghosts.observedState(type);
+        Supplier<Value> update;
+        if (observedState.filter(it -> it.isAssignableFrom(role.stateClass())).isPresent()) {
+            update = () -> evaluator.call(ghost, HostGhost.class, "after", step, change);
+        } else if (observedState.isPresent() && !overridesPlainUpdate(type)) {
+            return ghost;
+        } else {
+            update = () -> evaluator.call(ghost, Ghost.class, "after", step);
+        }
+        var next =
+                Choices.branch(
+                        evaluator.call(initial, Ghost.class, "sees", step).condition(),
+                        update,
+                        () -> ghost);
+        requireClass(next, type);
+        return next;
+    }
 
-private static boolean overridesPlainUpdate(Class<?> ghostClass) {
-return Stream.of(ghostClass.getMethods()).anyMatch(it -> it.getName().equals("after") && Arrays.equals(it.getParameterTypes(), new Class<?>[] {Ghost.HostStep.class}) && !it.isBridge() && it.getDeclaringClass() != HostGhost.class);
-}
+    private static boolean overridesPlainUpdate(Class<?> ghostClass) {
+        return Stream.of(ghostClass.getMethods())
+                .anyMatch(it ->
+                        it.getName().equals("after")
+                                && Arrays.equals(
+                                        it.getParameterTypes(),
+                                        new Class<?>[] {Ghost.HostStep.class})
+                                && !it.isBridge()
+                                && it.getDeclaringClass() != HostGhost.class);
+    }
 
-/// An arbitrary state has ghost variables of the initial class, so every step must keep it.
+    /// An arbitrary state has ghost variables of the initial class, so every step must keep it.
     private static void requireClass(Value ghost, Class<?> initialClass) {
         if (ghost != Marker.UNDEFINED
                 && !ModellingMethods.isInstance(ghost, initialClass).isTrue()) {

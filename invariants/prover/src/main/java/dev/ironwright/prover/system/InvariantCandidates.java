@@ -64,7 +64,8 @@ public final class InvariantCandidates {
                                 StatePaths.ofState(type),
                                 List.of(),
                                 state -> SymbolicCollection.of(state.shared())));
-        system.ghostClasses().forEach(type ->
+        system.ghostClasses()
+                .forEach(type ->
                         candidates.addForValues(
                                 type,
                                 StatePaths.ofState(type),

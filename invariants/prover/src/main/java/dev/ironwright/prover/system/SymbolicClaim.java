@@ -1,11 +1,10 @@
 package dev.ironwright.prover.system;
 
-import dev.ironwright.protocols.history.Linearizable;
-import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Conjunction;
 import dev.ironwright.protocols.Constraint;
+import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.InParts;
@@ -20,6 +19,7 @@ import dev.ironwright.protocols.StepInvariant;
 import dev.ironwright.protocols.Temporal;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.Witnessed;
+import dev.ironwright.protocols.history.Linearizable;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Component;
 import dev.ironwright.prover.logic.Aggregates;
@@ -106,9 +106,12 @@ public final class SymbolicClaim implements Property {
     }
 
     private void requireOneKind() {
-if (type.is(Linearizable.class)) {
-throw new UnsupportedConstructException("a Linearizable claim", "Name the other claims with --property. To prove that the service acts as one object, state a Refinement.");
-}
+        if (type.is(Linearizable.class)) {
+            throw new UnsupportedConstructException(
+                    "a Linearizable claim",
+                    "Name the other claims with --property. To prove that the service acts as one"
+                            + " object, state a Refinement.");
+        }
         if (SAFETY_KINDS.stream().filter(type::is).count() != 1
                 || type.is(Constraint.class)
                 || type.is(Reachable.class)
@@ -377,7 +380,8 @@ throw new UnsupportedConstructException("a Linearizable claim", "Name the other 
                                             hostId,
                                             inboxOf(after, messageType, hostId)));
             case Component.SharedVariables _ -> SymbolicCollection.of(after.shared());
-            case Component.GhostVariables(var ghostType) -> SymbolicCollection.of(ghostIn(after, ghostType));
+            case Component.GhostVariables(var ghostType) ->
+                    SymbolicCollection.of(ghostIn(after, ghostType));
             case Component.TheBounds _ -> SymbolicCollection.of(system.domains().bounds());
             case Component.Values(var parameter) -> system.domains().of(parameter);
             case Component.Abstraction(var _, var refinement) ->
@@ -412,15 +416,22 @@ throw new UnsupportedConstructException("a Linearizable claim", "Name the other 
     }
 
     private Value ghostIn(SymbolicState state, Class<?> ghostType) {
-return system.ghostClasses().stream().filter(ghostType::isAssignableFrom).findFirst().map(state::ghost).orElseThrow(() -> new UnsupportedConstructException("a claim about opaque ghost variables"));
-}
+        return system.ghostClasses().stream()
+                .filter(ghostType::isAssignableFrom)
+                .findFirst()
+                .map(state::ghost)
+                .orElseThrow(() ->
+                        new UnsupportedConstructException("a claim about opaque ghost variables"));
+    }
 
-private SymbolicCollection changesOf(
+    private SymbolicCollection changesOf(
             Class<?> stateClass, SymbolicState before, SymbolicState after) {
         if (system.sharedClass().equals(Optional.of(stateClass))) {
             return SymbolicCollection.of(globalChange("shared", before.shared(), after.shared()));
         }
-        if (Ghost.class.isAssignableFrom(stateClass)) { return SymbolicCollection.of(globalChange("ghost", ghostIn(before, stateClass), ghostIn(after, stateClass)));
+        if (Ghost.class.isAssignableFrom(stateClass)) {
+            return SymbolicCollection.of(
+                    globalChange("ghost", ghostIn(before, stateClass), ghostIn(after, stateClass)));
         }
         var role = system.layout().role(stateClass);
         return after.hostsOf(role)

@@ -1,7 +1,5 @@
 package dev.ironwright.prover.system;
 
-import java.util.Objects;
-import java.util.Map;
 import dev.ironwright.protocols.At;
 import dev.ironwright.prover.logic.Term;
 import dev.ironwright.prover.logic.Terms;
@@ -11,6 +9,8 @@ import dev.ironwright.prover.value.SymbolicClocks;
 import dev.ironwright.prover.value.SymbolicCollection;
 import dev.ironwright.prover.value.Value;
 
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
@@ -31,7 +31,8 @@ public record SymbolicState(
     static SymbolicState ofSpecification(Value shared) {
         return new SymbolicState(
                 (_, _) -> Value.Marker.UNDEFINED,
-                shared, Map.of(),
+                shared,
+                Map.of(),
                 SymbolicNetwork.empty(false),
                 SymbolicClocks.ZERO);
     }
@@ -99,9 +100,11 @@ public record SymbolicState(
         return new SymbolicState(hostStates, newShared, ghosts, network, clocks);
     }
 
-    public Value ghost(Class<?> type) { return Objects.requireNonNull(ghosts.get(type)); }
+    public Value ghost(Class<?> type) {
+        return Objects.requireNonNull(ghosts.get(type));
+    }
 
-SymbolicState withGhosts(Map<Class<?>, Value> newGhosts) {
+    SymbolicState withGhosts(Map<Class<?>, Value> newGhosts) {
         return new SymbolicState(hostStates, shared, newGhosts, network, clocks);
     }
 

@@ -1,6 +1,7 @@
 package dev.ironwright.prover.system;
 
 import com.google.common.collect.Maps;
+
 import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Values;
@@ -176,7 +177,8 @@ public final class TransitionSystem {
     }
 
     /// Returns the classes of the ghosts that the translation includes.
-public List<Class<?>> ghostClasses() { return List.copyOf(layout.initialGhosts().keySet());
+    public List<Class<?>> ghostClasses() {
+        return List.copyOf(layout.initialGhosts().keySet());
     }
 
     /// Returns a state about which nothing is known.
@@ -353,7 +355,8 @@ public List<Class<?>> ghostClasses() { return List.copyOf(layout.initialGhosts()
                             .allMatch(it -> Terms.equal(tickOf(first, it), tickOf(second, it))));
         }
         sharedClass().ifPresent(_ -> conditions.add(Equality.of(first.shared(), second.shared())));
-        ghostClasses().forEach(it -> conditions.add(Equality.of(first.ghost(it), second.ghost(it))));
+        ghostClasses()
+                .forEach(it -> conditions.add(Equality.of(first.ghost(it), second.ghost(it))));
         for (var messageClass : messageClasses()) {
             var secondPackets = second.network().packetsOf(messageClass);
             conditions.add(

@@ -1,7 +1,5 @@
 package dev.ironwright.prover.validation;
 
-import dev.ironwright.protocols.Ghost;
-import dev.ironwright.protocols.Ghosts;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Ints;
@@ -12,6 +10,8 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Environment;
+import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Values;
@@ -254,7 +254,11 @@ public record CounterexampleReader(
                 hosts,
                 packets,
                 variables.apply(state.shared()),
-                Ghosts.of(state.ghosts().values().stream().<Ghost<?>>map(it -> (Ghost<?>) decoder.decode(it)).toList()).map(Object.class::cast),
+                Ghosts.of(
+                                state.ghosts().values().stream()
+                                        .<Ghost<?>>map(it -> (Ghost<?>) decoder.decode(it))
+                                        .toList())
+                        .map(Object.class::cast),
                 model.system().layout().clocks().map(_ -> environmentWith(clocksOf(solution))));
     }
 

@@ -1,10 +1,10 @@
 package dev.ironwright.prover.validation;
 
-import dev.ironwright.protocols.Ghosts;
 import com.google.common.collect.Iterables;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.protocols.Environment;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Records;
@@ -63,7 +63,11 @@ record StateEncoder(Interpretation interpretation, Map<Object, Long> contentIds)
         state.shared()
                 .filter(_ -> system.sharedClass().isPresent())
                 .ifPresent(shared -> encodeRoot(prefix, List.of(), shared));
-        state.ghost().ifPresent(all -> system.ghostClasses().forEach(it -> encodeRoot(prefix, List.of(), Ghosts.select(all, it))));
+        state.ghost()
+                .ifPresent(all ->
+                        system.ghostClasses()
+                                .forEach(it ->
+                                        encodeRoot(prefix, List.of(), Ghosts.select(all, it))));
         state.environment()
                 .map(Environment::clocks)
                 .orElse(Map.of())

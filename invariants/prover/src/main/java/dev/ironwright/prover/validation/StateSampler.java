@@ -1,7 +1,5 @@
 package dev.ironwright.prover.validation;
 
-import dev.ironwright.protocols.Ghost;
-import dev.ironwright.protocols.Ghosts;
 import com.google.common.base.Suppliers;
 import com.google.common.base.Throwables;
 
@@ -21,6 +19,7 @@ import dev.ironwright.protocols.Capacity;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Faults;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Setup;
@@ -229,13 +228,22 @@ final class StateSampler {
     }
 
     /// Completes the ghosts of a state with the initial values of those that a proof omits.
-private static Object withOmittedGhosts(GlobalState state, Object initial) {
-var known = state.ghost().map(Ghosts::in).orElse(List.of());
-if (known.size() == Ghosts.in(initial).size()) { return state.ghost().orElseThrow(); }
-return Ghosts.map(initial, initial, (first, _) -> known.stream().filter(first.getClass()::isInstance).findFirst().orElse(first));
-}
+    private static Object withOmittedGhosts(GlobalState state, Object initial) {
+        var known = state.ghost().map(Ghosts::in).orElse(List.of());
+        if (known.size() == Ghosts.in(initial).size()) {
+            return state.ghost().orElseThrow();
+        }
+        return Ghosts.map(
+                initial,
+                initial,
+                (first, _) ->
+                        known.stream()
+                                .filter(first.getClass()::isInstance)
+                                .findFirst()
+                                .orElse(first));
+    }
 
-private Instance withClaims(List<ClaimType> claims) {
+    private Instance withClaims(List<ClaimType> claims) {
         var model = instance.model();
         var reducedModel =
                 new Model(

@@ -1,12 +1,12 @@
 package dev.ironwright.prover.value;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.Values;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The symbolic counterpart of a `Setup`.
@@ -26,7 +26,9 @@ public record Layout(
             new Layout(
                     List.of(),
                     new Setup().network(),
-                    Optional.empty(), Map.of(), false,
+                    Optional.empty(),
+                    Map.of(),
+                    false,
                     SymbolicFaults.NONE,
                     Optional.empty());
 
@@ -85,16 +87,17 @@ public record Layout(
     }
 
     public Layout withGhost(Class<?> type, Value initialValue) {
-var all = new LinkedHashMap<>(initialGhosts);
-all.put(type, initialValue);
-return withGhosts(all);
-}
+        var all = new LinkedHashMap<>(initialGhosts);
+        all.put(type, initialValue);
+        return withGhosts(all);
+    }
 
-public Layout withGhosts(Map<Class<?>, Value> initialValues) {
+    public Layout withGhosts(Map<Class<?>, Value> initialValues) {
         return new Layout(
                 roles,
                 network,
-                initialShared, initialValues,
+                initialShared,
+                initialValues,
                 restrictsInitialStates,
                 faults,
                 clocks);

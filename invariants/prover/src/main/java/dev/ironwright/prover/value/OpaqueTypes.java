@@ -1,9 +1,9 @@
 package dev.ironwright.prover.value;
 
-import dev.ironwright.protocols.history.History;
 import com.google.common.primitives.Primitives;
 
 import dev.ironwright.protocols.Opaque;
+import dev.ironwright.protocols.history.History;
 import dev.ironwright.protocols.model.Records;
 
 import java.lang.reflect.Type;
@@ -24,7 +24,9 @@ public final class OpaqueTypes {
                                     .flatMap(it -> get(it).stream())
                                     .distinct()
                                     .toList();
-                    return inherited.isEmpty() && (type.isAnnotationPresent(Opaque.class) || type == History.class)
+                    return inherited.isEmpty()
+                                    && (type.isAnnotationPresent(Opaque.class)
+                                            || type == History.class)
                             ? List.of(type)
                             : inherited;
                 }

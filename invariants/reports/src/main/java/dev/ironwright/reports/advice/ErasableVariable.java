@@ -1,10 +1,10 @@
 package dev.ironwright.reports.advice;
 
-import dev.ironwright.protocols.Ghost;
-import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.estimate.PartNames;
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.model.Records;
 
 import java.lang.reflect.RecordComponent;
@@ -112,12 +112,15 @@ sealed interface ErasableVariable {
                     .toList();
         }
 
-        private static Stream<Ghost<?>> ghostsIn(GlobalState state) { return state.ghost().stream().flatMap(it -> Ghosts.in(it).stream()); }
+        private static Stream<Ghost<?>> ghostsIn(GlobalState state) {
+            return state.ghost().stream().flatMap(it -> Ghosts.in(it).stream());
+        }
 
-private static Stream<Object> stateRecords(GlobalState state) {
+        private static Stream<Object> stateRecords(GlobalState state) {
             return Stream.of(
                             state.hosts().stream().map(At::state),
-                            state.shared().stream(), ghostsIn(state))
+                            state.shared().stream(),
+                            ghostsIn(state))
                     .flatMap(it -> it);
         }
 
@@ -131,7 +134,10 @@ private static Stream<Object> stateRecords(GlobalState state) {
                     .filter(i -> hasThisField(state.hosts().get(i).state()))
                     .forEach(recordIndices::add);
             state.shared().filter(this::hasThisField).ifPresent(_ -> recordIndices.add(hostCount));
-            ghostsIn(state).filter(this::hasThisField).findAny().ifPresent(_ -> recordIndices.add(hostCount + 1));
+            ghostsIn(state)
+                    .filter(this::hasThisField)
+                    .findAny()
+                    .ifPresent(_ -> recordIndices.add(hostCount + 1));
             return recordIndices;
         }
 
@@ -154,7 +160,16 @@ private static Stream<Object> stateRecords(GlobalState state) {
                             ? state.shared().map(recordUpdate)
                             : state.shared(),
                     recordIndices.contains(hostCount + 1)
-                            ? state.ghost().<Object>map(all -> Ghosts.map(all, all, (_, it) -> hasThisField(it) ? (Ghost<?>) recordUpdate.apply(it) : it))
+                            ? state.ghost()
+                                    .<Object>map(all ->
+                                            Ghosts.map(
+                                                    all,
+                                                    all,
+                                                    (_, it) ->
+                                                            hasThisField(it)
+                                                                    ? (Ghost<?>)
+                                                                            recordUpdate.apply(it)
+                                                                    : it))
                             : state.ghost(),
                     state.environment());
         }

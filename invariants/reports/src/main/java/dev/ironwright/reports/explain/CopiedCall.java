@@ -1,8 +1,5 @@
 package dev.ironwright.reports.explain;
 
-import dev.ironwright.protocols.HostGhost;
-import dev.ironwright.protocols.Change;
-import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.tables.StateVectorCodec;
@@ -10,10 +7,13 @@ import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.FailingBinding;
 import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
 import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Final;
 import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.Ghosts;
+import dev.ironwright.protocols.HostGhost;
 import dev.ironwright.protocols.InParts;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Part;
@@ -84,14 +84,27 @@ record CopiedCall(
         inputs.declareSent(copy.sent());
         inputs.addArgument(ghost);
         inputs.addArgument(copy);
-        var host = new Change<>(step.host(), model.copyIn(stateOf(step, trace, stateIndex - 1)), model.copyIn(stateOf(step, trace, stateIndex)));
-if (ghost instanceof HostGhost) { inputs.declareSent(List.of(host)); inputs.addArgument(host); }
-var after = Ghosts.in(trace.stateAt(stateIndex).ghost().orElseThrow()).get(ghostIndex);
-return new CopiedCall(model, before.getClass(), inputs, () -> Ghosts.observe(ghost, copy, host), after); }
+        var host =
+                new Change<>(
+                        step.host(),
+                        model.copyIn(stateOf(step, trace, stateIndex - 1)),
+                        model.copyIn(stateOf(step, trace, stateIndex)));
+        if (ghost instanceof HostGhost) {
+            inputs.declareSent(List.of(host));
+            inputs.addArgument(host);
+        }
+        var after = Ghosts.in(trace.stateAt(stateIndex).ghost().orElseThrow()).get(ghostIndex);
+        return new CopiedCall(
+                model, before.getClass(), inputs, () -> Ghosts.observe(ghost, copy, host), after);
+    }
 
-private static Object stateOf(Step.Taken step, Trace trace, int stateIndex) {
-return trace.stateAt(stateIndex).hosts().stream().filter(it -> it.id().equals(step.host())).findFirst().orElseThrow().state();
-}
+    private static Object stateOf(Step.Taken step, Trace trace, int stateIndex) {
+        return trace.stateAt(stateIndex).hosts().stream()
+                .filter(it -> it.id().equals(step.host()))
+                .findFirst()
+                .orElseThrow()
+                .state();
+    }
 
     /// Prepares the safety claim that the end of a trace violates, or the goal that it reaches.
     static Optional<CopiedCall> ofClaim(
@@ -122,11 +135,15 @@ return trace.stateAt(stateIndex).hosts().stream().filter(it -> it.id().equals(st
         var inputs = new FlowInputs(stateIndex);
         var state = trace.stateAt(stateIndex);
         if (state.shared().isPresent()) {
-            inputs.declareVariables(ValuePath.of(ValuePath.SHARED), model.copyIn(state.shared().get()));
+            inputs.declareVariables(
+                    ValuePath.of(ValuePath.SHARED), model.copyIn(state.shared().get()));
         }
         if (state.ghost().isPresent()) {
             var paths = ValuePath.ofGhosts(state.ghost().get());
-for (int i = 0; i < paths.size(); i++) { inputs.declareVariables(paths.get(i), model.copyIn(Ghosts.in(state.ghost().get()).get(i))); }
+            for (int i = 0; i < paths.size(); i++) {
+                inputs.declareVariables(
+                        paths.get(i), model.copyIn(Ghosts.in(state.ghost().get()).get(i)));
+            }
         }
         return inputs;
     }

@@ -1,6 +1,5 @@
 package dev.ironwright.reports.explain;
 
-import dev.ironwright.protocols.Ghosts;
 import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
@@ -11,6 +10,7 @@ import com.google.common.collect.ListMultimap;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Values;
@@ -291,12 +291,16 @@ public final class Provenance {
                     .forEach((path, it) -> sources.putAll(tracker.sourcesOf(path, it)));
         }
         var oldGhosts = before.ghost().map(Ghosts::in).orElse(List.of());
-for (int i = 0; i < oldGhosts.size(); i++) {
-var ghosts = transition.after().ghost().orElseThrow();
-if (!oldGhosts.get(i).equals(Ghosts.in(ghosts).get(i))) {
-var update = CopiedCall.ofGhost(modelCopy(), trace, stateIndex, i);
-var ghostTracker = new FlowTracker(update.inputs());
-sources.putAll(ghostTracker.sourcesOf(ValuePath.ofGhosts(ghosts).get(i), run(update, ghostTracker))); } }
+        for (int i = 0; i < oldGhosts.size(); i++) {
+            var ghosts = transition.after().ghost().orElseThrow();
+            if (!oldGhosts.get(i).equals(Ghosts.in(ghosts).get(i))) {
+                var update = CopiedCall.ofGhost(modelCopy(), trace, stateIndex, i);
+                var ghostTracker = new FlowTracker(update.inputs());
+                sources.putAll(
+                        ghostTracker.sourcesOf(
+                                ValuePath.ofGhosts(ghosts).get(i), run(update, ghostTracker)));
+            }
+        }
         // A packet enables its step even if no condition reads it.
         var tested = new LinkedHashSet<>(tracker.conditions());
         Inboxes.packetsRead(instance, before, transition.step())

@@ -42,7 +42,8 @@ public final class FlowInputs {
     }
 
     /// Declares the shared or ghost variables, which are recognized by their value.
-    public void declareVariables(ValuePath path, Object value) { variables.put(value, new ValueLocation(stateIndex, path));
+    public void declareVariables(ValuePath path, Object value) {
+        variables.put(value, new ValueLocation(stateIndex, path));
     }
 
     /// Declares the packets that the next step sends, and its [Change] of the acting host.
@@ -79,9 +80,9 @@ public final class FlowInputs {
             case Change<?>(var id, var before, var after) when known == null -> {
                 var variable = variables.get(after);
                 var path = variable == null ? ValuePath.of(id.toString()) : variable.path();
-int afterIndex = sentPackets.contains(value) ? stateIndex + 1 : stateIndex;
-add(before, index, new ValueLocation(Math.max(0, afterIndex - 1), path));
-add(after, index, new ValueLocation(afterIndex, path));
+                int afterIndex = sentPackets.contains(value) ? stateIndex + 1 : stateIndex;
+                add(before, index, new ValueLocation(Math.max(0, afterIndex - 1), path));
+                add(after, index, new ValueLocation(afterIndex, path));
             }
             default ->
                     ValuePath.partsOf(value)

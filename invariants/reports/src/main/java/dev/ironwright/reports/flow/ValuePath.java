@@ -41,11 +41,13 @@ public record ValuePath(String owner, Optional<ValueTree> packet, List<String> p
     }
 
     /// Returns the path of each ghost that the ghost variables hold, in order.
-public static List<ValuePath> ofGhosts(Object ghostVariables) {
-return ghostVariables instanceof Ghosts ? partsOf(ghostVariables).keySet().stream().map(it -> of(GHOST, it)).toList() : List.of(of(GHOST));
-}
+    public static List<ValuePath> ofGhosts(Object ghostVariables) {
+        return ghostVariables instanceof Ghosts
+                ? partsOf(ghostVariables).keySet().stream().map(it -> of(GHOST, it)).toList()
+                : List.of(of(GHOST));
+    }
 
-public ValuePath with(String part) {
+    public ValuePath with(String part) {
         return new ValuePath(owner, packet, Values.append(parts, part));
     }
 
@@ -74,7 +76,7 @@ public ValuePath with(String part) {
                 };
         switch (value) {
             case HostId _ -> {}
-case Ghosts ghosts -> ghosts.byName().forEach((name, it) -> add.accept("." + name, it));
+            case Ghosts ghosts -> ghosts.byName().forEach((name, it) -> add.accept("." + name, it));
             case Optional<?> optional -> optional.ifPresent(it -> parts.putAll(partsOf(it)));
             case Record record ->
                     Records.components(record.getClass())

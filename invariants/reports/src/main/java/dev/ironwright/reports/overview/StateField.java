@@ -25,8 +25,12 @@ record StateField(Object value, boolean isClaimed) {
     static Map<String, StateField> allOf(Object value, Predicate<RecordComponent> isRead) {
         var fields = new LinkedHashMap<String, StateField>();
         if (value instanceof Ghosts ghosts) {
-ghosts.byName().forEach((name, ghost) -> allOf(ghost, isRead).forEach((path, field) -> fields.put(name + "." + path, field)));
-} else if (value instanceof Record && !(value instanceof HostId)) {
+            ghosts.byName()
+                    .forEach((name, ghost) ->
+                            allOf(ghost, isRead)
+                                    .forEach(
+                                            (path, field) -> fields.put(name + "." + path, field)));
+        } else if (value instanceof Record && !(value instanceof HostId)) {
             for (var component : Records.components(value.getClass())) {
                 of(component, value, isRead.test(component))
                         .addTo(fields, component.getName(), isRead);

@@ -46,7 +46,8 @@ record ModelCode(List<TargetMethod> targetMethods, Map<String, RecordDeclaration
                     "StepConstraint",
                     "Final",
                     "Refinement",
-                    "Ghost", "HostGhost",
+                    "Ghost",
+                    "HostGhost",
                     "Specification");
 
     static ModelCode of(Loaded loadedModel) {

@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.trace.model;
 
-import dev.ironwright.protocols.Ghosts;
 import com.google.common.collect.Maps;
 
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.StateExpression;
@@ -103,8 +103,10 @@ final class WatchEvaluator {
         if (names.length != 2 || variable == null || !(variable.value() instanceof Record owner)) {
             return Optional.empty();
         }
-        if (owner instanceof Ghosts ghosts) { return Optional.ofNullable(ghosts.byName().get(names[1])).map(ValueText::of); }
-return Records.components(owner.getClass()).stream()
+        if (owner instanceof Ghosts ghosts) {
+            return Optional.ofNullable(ghosts.byName().get(names[1])).map(ValueText::of);
+        }
+        return Records.components(owner.getClass()).stream()
                 .filter(it -> it.getName().equals(names[1]))
                 .findFirst()
                 .map(it -> ValueText.of(Records.get(it, owner)));
