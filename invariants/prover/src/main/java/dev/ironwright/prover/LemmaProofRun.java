@@ -18,6 +18,7 @@ import dev.ironwright.prover.solver.AnswerCache;
 import dev.ironwright.prover.solver.ObligationSolver;
 import dev.ironwright.prover.validation.Samples;
 import dev.ironwright.prover.value.Chosen;
+import dev.ironwright.prover.value.UnsupportedConstructException;
 
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -106,6 +107,12 @@ final class LemmaProofRun {
                     Optional.of(DeadEnd.FALSE_CLAIM).filter(_ -> e.refutesClaim()));
         } catch (UncheckedIOException e) {
             throw e;
+        } catch (UnsupportedConstructException e) {
+            search = Optional.empty();
+            fail(
+                    "the search does not support "
+                            + e.description()
+                            + e.remedy().map(it -> ". " + it.replaceFirst("\\.$", "")).orElse(""));
         } catch (RuntimeException e) {
             // The ordinary report is still valid, and more useful than a stack trace.
             search = Optional.empty();

@@ -183,6 +183,57 @@ class JavaSubsetTest {
                 """);
     }
 
+    @Test
+    void changesOfALocalCollectionHaveResults() {
+        assertResults(
+                "proved",
+                """
+                var l = new ArrayList<>(xs); if (l.removeIf(x -> x > a)) return !xs.isEmpty(); return l.contains(b) == xs.contains(b);
+                var s = new HashSet<>(xs); if (a > 0 && !s.remove(a)) return !xs.contains(a); return s.contains(a) == (a <= 0 && xs.contains(a));
+                var l = new ArrayList<>(xs); return l.remove((Integer) a) ? l.size() == xs.size() - 1 : !xs.contains(a);
+                var l = new ArrayList<>(List.of(5, 0, 7)); int old = l.remove(0); return old == 5 && l.equals(List.of(0, 7));
+                var l = new ArrayList<>(List.of(5, 0, 7)); Optional.of(0).ifPresent(l::remove); return l.equals(List.of(5, 7));
+                var l = new ArrayList<>(xs); var o = Stream.of(a, b).filter(x -> !l.contains(x)).findFirst(); o.ifPresent(l::add); return l.contains(a);
+                var l = new ArrayList<>(xs); var more = filter(List.of(a), l::contains); l.addAll(more); return l.contains(b) == xs.contains(b);
+                var m = new HashMap<>(Map.of(a, 1)); if (m.remove(b) != null) return a == b; return a != b;
+                var m = new TreeMap<>(Map.of(a, 1)); m.compute(b, (_, v) -> v == null ? 7 : v + 1); return m.get(b) == (a == b ? 2 : 7);
+                var m = new HashMap<>(Map.of(a, 1)); m.computeIfPresent(b, (_, v) -> v == 1 ? null : v); return m.isEmpty() == (a == b);
+                xs.lastIndexOf(a) >= xs.indexOf(a) && append(xs, a).lastIndexOf(a) == xs.size()
+                """);
+    }
+
+    @Test
+    void sortedAndCollectedElementsAreKnown() {
+        assertResults(
+                "proved",
+                """
+                xs.stream().sorted().findFirst().map(m -> xs.stream().allMatch(x -> m <= x)).orElse(xs.isEmpty())
+                var l = xs.stream().sorted().toList(); return l.size() < 2 || l.get(0) <= l.get(1) && xs.contains(l.get(1));
+                ascends(Set.copyOf(xs).stream().filter(x -> x > a).sorted().toList())
+                var l = xs.stream().map(Square::new).sorted(Comparator.comparing(Square::side).reversed()).toList(); return l.isEmpty() || l.getFirst().side() >= xs.getFirst();
+                var s = new TreeSet<>(xs); s.add(a); return s.first() <= a && a <= s.last() && ascends(List.copyOf(s));
+                var m = new TreeMap<>(Map.of(a, 1)); m.put(b, 2); return m.lastKey() == Math.max(a, b) && m.values().stream().toList().getFirst() == (a < b ? 1 : 2);
+                !xs.contains(a) || Set.copyOf(xs).stream().collect(Collectors.toMap(x -> x, x -> x + 1)).get(a) == a + 1
+                !xs.contains(a) || mapOf(xs, x -> b).entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, e -> new Square(e.getValue()))).get(a).side() == b
+                """);
+    }
+
+    @Test
+    void lambdaThatMayRunDuringOrAfterAChangeIsAnAlias() {
+        assertResults(
+                "not supported: a change to a collection that may have an alias",
+                """
+                var l = new ArrayList<>(xs); var s = Stream.of(a).filter(x -> l.contains(x)); l.add(a); return s.count() == 1;
+                var l = new ArrayList<>(xs); var s = l.stream(); l.add(a); return s.count() > 0;
+                var l = new ArrayList<>(xs); var p = Optional.<IntPredicate>of(x -> l.contains(x)); l.add(a); return p.get().test(a);
+                var l = new ArrayList<>(xs); var c = Comparator.comparing((Integer x) -> l.contains(x)); l.add(a); return c.compare(a, a) == 0;
+                var l = new ArrayList<>(xs); Predicate<Integer> p = l::contains; l.add(a); return p.test(a);
+                var m = new HashMap<Integer, Integer>(); var keys = m.keySet(); m.put(a, b); return keys.contains(a);
+                var m = new HashMap<Integer, Integer>(); m.compute(a, (_, _) -> m.size()); return true;
+                var s = new HashSet<Integer>(); return xs.stream().allMatch(x -> { if (s.add(x)) return true; return true; });
+                """);
+    }
+
     /// These hold in every sampled state, so that only the solver can reject them.
     @Test
     void statementsThatFailOnlyForUnsampledValuesAreNotProved() {
@@ -198,6 +249,7 @@ class JavaSubsetTest {
                 Optional.of(a).filter(x -> x < 1000).get() == a
                 xs.stream().map(x -> 1 % (x + 1000)).toList().size() >= 0
                 !has(xs, 1000)
+                Stream.of(a, 1000).collect(Collectors.toMap(x -> x, x -> x)).containsKey(a)
                 filter(xs, x -> x != 1000).equals(xs)
                 xs.isEmpty() || filter(append(xs, 0), x -> x != 1000).getFirst().equals(xs.getFirst())
                 plus(Set.copyOf(xs), 1000).size() > Set.copyOf(xs).size()
@@ -241,7 +293,7 @@ class JavaSubsetTest {
                 lambdaSeesLaterChange()
                 sum(xs) >= 0
                 var s = new HashSet<>(xs); s.removeIf(x -> s.size() > 1000); return true;
-                var s = new HashSet<>(xs); return !s.retainAll(xs);
+                var s = new HashSet<>(xs); return s.retainAll(xs) == false;
                 new ArrayList<Integer>(a).isEmpty()
                 a++ < a
                 halfIsWhole(a)

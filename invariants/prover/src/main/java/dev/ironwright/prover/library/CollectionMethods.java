@@ -5,14 +5,18 @@ import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.value.Choices;
 import dev.ironwright.prover.value.Equality;
 import dev.ironwright.prover.value.Failures;
+import dev.ironwright.prover.value.MapCollector;
+import dev.ironwright.prover.value.Remedies;
 import dev.ironwright.prover.value.SymbolicCollection;
 import dev.ironwright.prover.value.UnsupportedConstructException;
 import dev.ironwright.prover.value.Value;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -30,7 +34,11 @@ final class CollectionMethods {
         boolean isSet =
                 type == HashSet.class || type == LinkedHashSet.class || type == TreeSet.class;
         if (!isSet && type != ArrayList.class) {
-            throw new UnsupportedConstructException("new " + type.getSimpleName());
+            throw new UnsupportedConstructException(
+                    "new " + type.getSimpleName(),
+                    Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)
+                            ? "Use an ArrayList, a HashSet, a TreeSet, a HashMap or a TreeMap."
+                            : Remedies.OPAQUE_METHOD);
         }
         var elements =
                 arguments.isEmpty()
@@ -65,6 +73,9 @@ final class CollectionMethods {
                     new Value.Internal(Collector.TO_SET);
             case "Collectors.toList/0", "Collectors.toUnmodifiableList/0" ->
                     new Value.Internal(Collector.TO_LIST);
+            case "Collectors.toMap/2", "Collectors.toUnmodifiableMap/2" ->
+                    new Value.Internal(
+                            new MapCollector(call.argument(0)::call, call.argument(1)::call));
             case "Collections.nCopies/2" -> {
                 Failures.failIf(Terms.less(call.integer(0), Terms.ZERO));
                 yield SymbolicCollection.range(Terms.ZERO, call.integer(0))
@@ -120,10 +131,7 @@ final class CollectionMethods {
             case "toList/0" -> elements.evaluated().asList();
             case "toArray/0" ->
                     new Value.Internal(new LibraryCall.Array(elements.evaluated().asList()));
-            case "collect/1" ->
-                    call.argument(0).payloadAs(Collector.class) == Collector.TO_SET
-                            ? elements.evaluated().toSet()
-                            : elements.evaluated().asList();
+            case "collect/1" -> collect(elements, call.argument(0));
             case "distinct/0" -> elements.toSet().asList();
             case "size/0" -> Value.of(elements.size());
             case "count/0" -> Value.of(elements.evaluated().size());
@@ -142,12 +150,23 @@ final class CollectionMethods {
                     new Value.OptionalValue(
                             Terms.not(elements.isEmpty()), Choices.anyElementOf(elements));
             case "sorted/0" -> call.naturalOrder().sort(elements, call);
+            case "first/0" -> Extremes.ofSorted(elements, false, call);
+            case "last/0" -> Extremes.ofSorted(elements, true, call);
             case "sorted/1" -> Ordering.of(call.argument(0)).sort(elements, call);
             case "sum/0" -> Value.of(elements.sum());
             case "min/0", "max/0" -> Extremes.ofStream(elements, call);
             case "min/1", "max/1" -> Ordering.of(call.argument(0)).extremeOf(elements, call);
             default -> callByPosition(elements, call);
         };
+    }
+
+    private static Value collect(SymbolicCollection elements, Value collector) {
+        if (collector instanceof Value.Internal(MapCollector toMap)) {
+            return toMap.collect(elements);
+        }
+        return collector.payloadAs(Collector.class) == Collector.TO_SET
+                ? elements.evaluated().toSet()
+                : elements.evaluated().asList();
     }
 
     private static Value callByPosition(SymbolicCollection elements, LibraryCall call) {
@@ -184,17 +203,24 @@ final class CollectionMethods {
                         .map(it -> elements.elementAt(Terms.minus(last, it.term())))
                         .evaluated();
             }
-            case "indexOf/1" ->
-                    Value.of(
-                            Terms.least(
-                                    SymbolicCollection.indices(elements.size())
-                                            .filter(index ->
-                                                    Equality.of(
-                                                            elements.elementAt(index.term()),
-                                                            call.argument(0)))
-                                            .tuples()));
+            case "indexOf/1" -> Value.of(indexOf(elements, call.argument(0)));
+            case "lastIndexOf/1" -> {
+                var positions = positionsOf(elements, call.argument(0));
+                yield Choices.merge(
+                        positions.isEmpty(), Value.constant(-1), Extremes.of(positions, true));
+            }
             default -> throw call.unsupported();
         };
+    }
+
+    /// Returns the first position of an element, or -1.
+    static Term indexOf(SymbolicCollection list, Value element) {
+        return Terms.least(positionsOf(list, element).tuples());
+    }
+
+    private static SymbolicCollection positionsOf(SymbolicCollection list, Value element) {
+        return SymbolicCollection.indices(list.size())
+                .filter(index -> Equality.of(list.elementAt(index.term()), element));
     }
 
     private static Value dropWhile(
@@ -221,26 +247,5 @@ final class CollectionMethods {
     /// Returns the elements from `start` to `end`, exclusive, which must be valid positions.
     static SymbolicCollection slice(SymbolicCollection list, Term start, Term end) {
         return SymbolicCollection.range(start, end).map(index -> list.elementAt(index.term()));
-    }
-
-    static Value mutate(SymbolicCollection collection, LibraryCall call) {
-        return switch (call.signature()) {
-            case "add/1" -> collection.plus(call.argument(0));
-            case "remove/1" -> collection.minus(call.argument(0));
-            case "removeAll/1" ->
-                    collection.filter(element -> Terms.not(call.collection(0).contains(element)));
-            case "removeIf/1" ->
-                    collection
-                            .filter(element -> Terms.not(call.predicate(0).test(element)))
-                            .evaluated();
-            case "retainAll/1" -> collection.filter(call.collection(0)::contains);
-            case "addAll/1" ->
-                    collection.isSet()
-                            ? collection.concat(call.collection(0)).toSet()
-                            : collection.concat(call.collection(0));
-            case "sort/1" -> Ordering.of(call.argument(0)).sort(collection, call);
-            case "set/2" -> collection.replace(call.integer(0), call.argument(1));
-            default -> throw call.unsupported();
-        };
     }
 }

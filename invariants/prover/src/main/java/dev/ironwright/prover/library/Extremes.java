@@ -11,6 +11,7 @@ import dev.ironwright.prover.value.Value.OptionalValue;
 import dev.ironwright.prover.value.Value.Scalar;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /// The least and the greatest of a collection of integers.
@@ -61,6 +62,13 @@ public final class Extremes {
         }
         var order = isNatural ? call.naturalOrder() : Ordering.of(call.argument(1));
         return order.extremeOf(call.collection(0), call).content();
+    }
+
+    /// Returns the first or the last element of a sorted set, and records a failure if it is empty.
+    static Value ofSorted(SymbolicCollection set, boolean isLast, LibraryCall call) {
+        return ofCollection(
+                new LibraryCall(
+                        "Collections", isLast ? "max" : "min", List.of(set), call.naturalOrder()));
     }
 
     /// Evaluates `min` or `max` on a primitive stream.

@@ -11,6 +11,7 @@ import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.history.Counter;
 import dev.ironwright.protocols.history.KeyValueMap;
 import dev.ironwright.protocols.history.Register;
+import dev.ironwright.prover.logic.Term;
 import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.value.Choices;
 import dev.ironwright.prover.value.Equality;
@@ -39,6 +40,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /// Dispatches library calls to the classes that define their meaning.
@@ -85,7 +87,7 @@ public final class Library {
                 && arguments.stream().anyMatch(Scalar.class::isInstance)) {
             throw new UnsupportedConstructException("an initial capacity", "Omit the argument.");
         }
-        if (type == HashMap.class || type == LinkedHashMap.class) {
+        if (type == HashMap.class || type == LinkedHashMap.class || type == TreeMap.class) {
             return MapMethods.construct(arguments);
         }
         if (type == Faults.class && arguments.isEmpty()) {
@@ -139,7 +141,10 @@ public final class Library {
     /// Evaluates an instance method for one alternative of its receiver.
     public static Value call(Value receiver, LibraryCall call) {
         if (call.isUnreachable()) {
-            return Marker.UNDEFINED;
+            // After a rejected argument, the rest of the setup still leads to the actions.
+            return Rejections.areCollected() && receiver instanceof Internal(Layout _)
+                    ? receiver
+                    : Marker.UNDEFINED;
         }
         return switch (receiver) {
             case SymbolicCollection collection -> CollectionMethods.call(collection, call);
@@ -187,18 +192,22 @@ public final class Library {
                 collection ->
                         collection instanceof SymbolicMap map
                                 ? MapMethods.mutate(map, call)
-                                : CollectionMethods.mutate(collection.elements(), call));
+                                : CollectionChanges.apply(collection.elements(), call));
     }
 
     /// Returns the result of a call that changes a collection, given the collection before it.
     public static Value resultOfMutation(Value receiver, LibraryCall call) {
-        if (receiver instanceof SymbolicMap map
-                && Set.of("put/2", "putIfAbsent/2", "remove/1").contains(call.signature())) {
-            return map.getOrDefault(call.argument(0), Marker.NULL);
-        }
-        throw new UnsupportedConstructException(
-                "the result of " + call.owner() + "." + call.name(),
-                "Read the collection first, and change it in a statement of its own.");
+        return Choices.mapAlternatives(
+                receiver,
+                collection ->
+                        collection instanceof SymbolicMap map
+                                ? MapMethods.resultOfMutation(map, call)
+                                : CollectionChanges.resultOf(collection.elements(), call));
+    }
+
+    /// Returns a list without the element at an index, and records a failure if there is none.
+    public static Value removeAt(Value list, Term index) {
+        return ValuesMethods.removeAt(list.elements(), index);
     }
 
     /// Returns the values of the functions that stand for library methods, for validation.

@@ -1,6 +1,7 @@
 package dev.ironwright.prover.library;
 
 import dev.ironwright.prover.logic.Term;
+import dev.ironwright.prover.value.Remedies;
 import dev.ironwright.prover.value.SymbolicCollection;
 import dev.ironwright.prover.value.UnsupportedConstructException;
 import dev.ironwright.prover.value.Value;
@@ -73,13 +74,7 @@ public record LibraryCall(String owner, String name, List<Value> arguments, Orde
     }
 
     UnsupportedConstructException unsupported() {
-        boolean isSum = owner.endsWith("Stream") && name.equals("reduce");
         return new UnsupportedConstructException(
-                "the method " + owner + "." + name,
-                isSum
-                        ? "Use count(), sum(), min() or max(), or move the call to an @Opaque"
-                                + " method."
-                        : "You can move the call to an @Opaque method, and state what the proof"
-                                + " needs of it in a Contract.");
+                "the method " + owner + "." + name, Remedies.ofMethod(owner, name));
     }
 }

@@ -5,7 +5,9 @@ import dev.ironwright.prover.logic.Term;
 import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.value.Choices;
 import dev.ironwright.prover.value.Failures;
+import dev.ironwright.prover.value.Nulls;
 import dev.ironwright.prover.value.OpaqueTypes;
+import dev.ironwright.prover.value.Remedies;
 import dev.ironwright.prover.value.SymbolicCollection;
 import dev.ironwright.prover.value.SymbolicMap;
 import dev.ironwright.prover.value.Translation;
@@ -95,17 +97,27 @@ final class MapMethods {
             case "entrySet/0" -> map.entries();
             case "size/0" -> Value.of(map.keys().size());
             case "isEmpty/0" -> Value.of(map.keys().isEmpty());
-            default -> callOnPersistentMap(map, call);
+            case "firstKey/0" -> Extremes.ofSorted(map.keys(), false, call);
+            case "lastKey/0" -> Extremes.ofSorted(map.keys(), true, call);
+            default -> callOnSortedMap(map, call);
         };
     }
 
-    /// Returns true for the one sorted map that is translated, which is immutable.
+    /// Returns true for the one immutable sorted map that is translated.
     static boolean isPersistentMap(Class<?> type) {
         return type.getName().equals("org.pcollections.TreePMap");
     }
 
-    private static Value callOnPersistentMap(SymbolicMap map, LibraryCall call) {
+    private static Value callOnSortedMap(SymbolicMap map, LibraryCall call) {
+        SymbolicCollection.Condition isInHead =
+                key ->
+                        Terms.less(
+                                call.naturalOrder().comparison().apply(key, call.argument(0)),
+                                Terms.ZERO);
         return switch (call.qualifiedSignature()) {
+            // A view of a view is not supported, because it throws for a key outside its range.
+            case "TreeMap.headMap/1" -> map.restrict(isInHead);
+            case "TreeMap.tailMap/1" -> map.restrict(key -> Terms.not(isInHead.test(key)));
             case "TreePMap.plus/2" ->
                     requireOrderedKeys(map.put(call.argument(0), call.argument(1)));
             case "TreePMap.minus/1" -> map.remove(call.argument(0));
@@ -162,13 +174,51 @@ final class MapMethods {
                                                             map.valueAt(call.argument(0)),
                                                             call.argument(1)),
                                     () -> call.argument(1)));
+            case "compute/2" -> remap(map, call, map.getOrDefault(call.argument(0), Marker.NULL));
+            case "computeIfPresent/2" ->
+                    Choices.branch(
+                            map.keys().contains(call.argument(0)),
+                            () -> remap(map, call, map.valueAt(call.argument(0))),
+                            () -> map);
+            case "computeIfAbsent/2" ->
+                    Choices.branch(
+                            map.keys().contains(call.argument(0)),
+                            () -> map,
+                            () ->
+                                    store(
+                                            map,
+                                            call.argument(0),
+                                            call.argument(1).call(call.argument(0))));
+            case "clear/0" -> SymbolicMap.EMPTY;
             default -> throw unsupported(call);
         };
+    }
+
+    private static Value remap(SymbolicMap map, LibraryCall call, Value oldValue) {
+        return store(map, call.argument(0), call.argument(1).call(call.argument(0), oldValue));
+    }
+
+    /// Null removes the key.
+    private static Value store(SymbolicMap map, Value key, Value newValue) {
+        return Choices.branch(
+                Nulls.isNull(newValue),
+                () -> map.remove(key),
+                () -> map.put(key, Nulls.withoutNull(newValue)));
+    }
+
+    /// Returns the result of a call that changes a map, given the map before it.
+    static Value resultOfMutation(SymbolicMap before, LibraryCall call) {
+        var source =
+                switch (call.signature()) {
+                    case "put/2", "putIfAbsent/2", "remove/1" -> before;
+                    default -> SymbolicMap.of(mutate(before, call));
+                };
+        return source.getOrDefault(call.argument(0), Marker.NULL);
     }
 
     private static UnsupportedConstructException unsupported(LibraryCall call) {
         return new UnsupportedConstructException(
                 "this use of " + call.owner() + "." + call.name(),
-                "Build the map with put, remove, restrict or mapOf from Values.");
+                Remedies.ofMapMethod(call.name()));
     }
 }

@@ -6,8 +6,10 @@ import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.value.Choices;
 import dev.ironwright.prover.value.Failures;
 import dev.ironwright.prover.value.Permutations;
+import dev.ironwright.prover.value.SortedOrder;
 import dev.ironwright.prover.value.SymbolicCollection;
 import dev.ironwright.prover.value.Translation;
+import dev.ironwright.prover.value.UnsupportedConstructException;
 import dev.ironwright.prover.value.Value;
 
 import java.util.Optional;
@@ -127,15 +129,28 @@ public record Ordering(BiFunction<Value, Value, Term> comparison, Predicate<Valu
                 Terms.not(elements.isEmpty()), Choices.anyElementOf(extremes));
     }
 
-    /// Sorts by one of the JDK's orders, in the proof of a contract. Ties may have any order.
+    /// Sorts by one of the JDK's orders. Ties may have any order.
+    ///
+    /// @param elements is a set if the elements are known to be distinct
     Value sort(SymbolicCollection elements, LibraryCall call) {
-        if (!Translation.unfolds()
-                || !elements.allMatch(it -> Terms.truth(isKnownFor.test(it))).isTrue()) {
-            throw call.unsupported();
+        if (!elements.allMatch(it -> Terms.truth(isKnownFor.test(it))).isTrue()) {
+            throw new UnsupportedConstructException(
+                    "sorting by a comparison of your own",
+                    "Use Comparator.comparing with keys that are numbers, strings, enums or host"
+                            + " ids.");
         }
-        elements.forEachSymbolicElement(it -> {
-            var _ = comparison.apply(it, it); // A key may throw.
-        });
-        return Permutations.listOf(elements, Optional.of(comparison));
+        if (Translation.unfolds()) {
+            elements.forEachSymbolicElement(it -> {
+                var _ = comparison.apply(it, it); // A key may throw.
+            });
+            return Permutations.listOf(elements, Optional.of(comparison));
+        }
+        elements.map(it -> Value.of(comparison.apply(it, it))).evaluated();
+        return arrange(elements, equals(call.naturalOrder())).asList();
+    }
+
+    /// Returns the same set or list in this order, which only code that reads a position pays for.
+    public SymbolicCollection arrange(SymbolicCollection elements, boolean isNatural) {
+        return SortedOrder.of(elements, comparison, isNatural);
     }
 }

@@ -65,7 +65,7 @@ final class ValuesMethods {
         return SymbolicCollection.setOf(Subsets.of(list)::anyMatch).asList();
     }
 
-    private static Value removeAt(SymbolicCollection list, Term removedIndex) {
+    static Value removeAt(SymbolicCollection list, Term removedIndex) {
         list.get(removedIndex);
         return SymbolicCollection.range(Terms.ZERO, Terms.minus(list.size(), Terms.ONE))
                 .map(position -> {

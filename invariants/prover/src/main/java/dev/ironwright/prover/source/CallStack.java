@@ -3,6 +3,7 @@ package dev.ironwright.prover.source;
 import com.sun.source.tree.Tree;
 
 import dev.ironwright.prover.value.Rejections;
+import dev.ironwright.prover.value.Remedies;
 import dev.ironwright.prover.value.UnsupportedConstructException;
 import dev.ironwright.prover.value.Value;
 
@@ -92,6 +93,6 @@ final class CallStack {
             rejectedCode.add(code);
         }
         return sources.locate(
-                new UnsupportedConstructException("recursion", OpaqueCode.REMEDY), code);
+                new UnsupportedConstructException("recursion", Remedies.OPAQUE_METHOD), code);
     }
 }

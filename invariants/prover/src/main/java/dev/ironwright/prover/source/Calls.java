@@ -12,6 +12,7 @@ import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.value.Failures;
 import dev.ironwright.prover.value.Nulls;
 import dev.ironwright.prover.value.SymbolicCollection;
+import dev.ironwright.prover.value.SymbolicMap;
 import dev.ironwright.prover.value.Translation;
 import dev.ironwright.prover.value.UnsupportedConstructException;
 import dev.ironwright.prover.value.Value;
@@ -66,6 +67,7 @@ record Calls(SourceIndex sources, Evaluator evaluator, Expressions expressions) 
         if (expressions.omittedGhost().filter(it -> it.isGhostCall(call)).isPresent()) {
             return receiver;
         }
+        receiver = prepared(receiver, call);
         if (method.getSimpleName().contentEquals("findFirst")) {
             if (receiver instanceof SymbolicCollection stream
                     && stream.isOrdered()
@@ -92,6 +94,23 @@ record Calls(SourceIndex sources, Evaluator evaluator, Expressions expressions) 
             arguments.replaceAll(Calls::testingForNull);
         }
         return evaluator.invoke(method, receiver, arguments);
+    }
+
+    /// Rejects a change that [Mutations] has not taken, and passes on what the source tells about
+    /// the receiver.
+    private Value prepared(Value receiver, MethodInvocationTree call) {
+        if ((receiver instanceof SymbolicCollection || receiver instanceof SymbolicMap)
+                && new Updates(sources).isMutatingCall(call)) {
+            throw new UnsupportedConstructException(
+                    "a change to a collection inside an expression",
+                    "Make the call a statement, the condition of an if, or the value of a local"
+                            + " variable. In a stream, use a loop instead.");
+        }
+        return receiver instanceof SymbolicCollection stream
+                        && !Translation.unfolds()
+                        && evaluator.sortedCollections().sortsDistinctElements(call)
+                ? stream.asDistinctSet()
+                : receiver;
     }
 
     /// `Optional.map` turns null into an empty value.

@@ -15,6 +15,7 @@ import dev.ironwright.prover.library.Ordering;
 import dev.ironwright.prover.value.Choices;
 import dev.ironwright.prover.value.Equality;
 import dev.ironwright.prover.value.OpaqueTypes;
+import dev.ironwright.prover.value.Remedies;
 import dev.ironwright.prover.value.SymbolicCollection;
 import dev.ironwright.prover.value.Translation;
 import dev.ironwright.prover.value.UnknownValues;
@@ -66,6 +67,7 @@ public final class Evaluator {
     private final Expressions expressions;
     private final Statements statements;
     private final CallStack callStack;
+    private final Substitutes substitutes;
     private final boolean tracksCopies;
     private Optional<LoopInvariants> loopInvariants = Optional.empty();
 
@@ -76,6 +78,7 @@ public final class Evaluator {
         this.sources = sources;
         methods = sources.methods();
         callStack = new CallStack(sources);
+        substitutes = new Substitutes(sources, this);
         tracksCopies = provesLiveness && CollectionOrders.mayVary(sources);
         opaqueCode = new OpaqueCode(sources);
         expressions = new Expressions(sources, this);
@@ -113,6 +116,14 @@ public final class Evaluator {
 
     Expressions expressions() {
         return expressions;
+    }
+
+    Substitutes substitutes() {
+        return substitutes;
+    }
+
+    SortedCollections sortedCollections() {
+        return new SortedCollections(sources, naturalOrder);
     }
 
     CallStack callStack() {
@@ -331,7 +342,7 @@ public final class Evaluator {
                 && !LIBRARY_CLASSES.contains(owner.toString())) {
             throw new UnsupportedConstructException(
                     "the method " + owner.getSimpleName() + "." + method.getSimpleName(),
-                    OpaqueCode.REMEDY);
+                    Remedies.OPAQUE_METHOD);
         }
         var converted = new ArrayList<>(convertArguments(method, arguments));
         if (method.getSimpleName().contentEquals("thenComparing")

@@ -13,6 +13,8 @@ import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.NewArrayTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.ParenthesizedTree;
+import com.sun.source.tree.ReturnTree;
+import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.SwitchExpressionTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.TypeCastTree;
@@ -35,7 +37,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -80,6 +81,9 @@ final class Expressions {
     }
 
     private Value requireNonNull(Tree expression, Value value) {
+        if (Nulls.mayBeNull(value) && isComputedEntry(expression)) {
+            return value;
+        }
         if (Nulls.mayBeNull(value)
                 && !(sources.parentOf(expression) instanceof BinaryTree
                         || sources.parentOf(expression) instanceof MemberSelectTree)) {
@@ -94,21 +98,51 @@ final class Expressions {
         return Nulls.requireNonNull(value);
     }
 
+    /// Returns true for the lambda of `compute` or a relative, and for its results, which may be null.
+    private boolean isComputedEntry(Tree tree) {
+        var parent = sources.parentOf(tree);
+        return switch (parent) {
+            case MethodInvocationTree call ->
+                    tree instanceof LambdaExpressionTree
+                            && new Updates(sources).isMutatingCall(call)
+                            && sources.elementOf(call)
+                                    .getSimpleName()
+                                    .toString()
+                                    .startsWith("compute");
+            case ConditionalExpressionTree choice ->
+                    !tree.equals(choice.getCondition())
+                            && !sources.typeOf(choice).getKind().isPrimitive()
+                            && isComputedEntry(choice);
+            case ParenthesizedTree _, ReturnTree _ -> isComputedEntry(parent);
+            // A lambda that is itself a result must not return null.
+            case LambdaExpressionTree _ ->
+                    !(tree instanceof LambdaExpressionTree)
+                            && sources.parentOf(parent) instanceof MethodInvocationTree
+                            && isComputedEntry(parent);
+            case StatementTree _ -> tree instanceof StatementTree && isComputedEntry(parent);
+            default -> false;
+        };
+    }
+
     Value evaluateNullable(ExpressionTree expression, Bindings bindings) {
         Supplier<Value> evaluation =
                 () ->
                         JavaTypes.convert(
                                 operators.wrapped(expression, evaluateByKind(expression, bindings)),
                                 sources.typeOf(expression));
-        var value =
-                sources.locatedAt(
-                        expression, () -> Rejections.recover(evaluation, () -> Marker.UNDEFINED));
+        Supplier<Value> skipped =
+                () -> {
+                    evaluator.substitutes().search(expression, bindings);
+                    return Marker.UNDEFINED;
+                };
+        var value = sources.locatedAt(expression, () -> Rejections.recover(evaluation, skipped));
         if (value instanceof Value.Scalar scalar) {
             Translation.limitSize(scalar.term());
         }
-        return value == Marker.UNDEFINED && Rejections.areCollected()
-                ? JavaTypes.placeholderOf(sources.typeOf(expression))
-                : value;
+        if (value == Marker.UNDEFINED && Rejections.areCollected()) {
+            value = evaluator.substitutes().valueOf(sources.typeOf(expression));
+        }
+        return evaluator.sortedCollections().withOrder(expression, value);
     }
 
     private Value evaluateByKind(ExpressionTree expression, Bindings bindings) {
@@ -121,6 +155,8 @@ final class Expressions {
         return switch (expression) {
             case ParenthesizedTree parentheses ->
                     evaluateNullable(parentheses.getExpression(), bindings);
+            case LiteralTree literal when literal.getValue() == null && isComputedEntry(literal) ->
+                    Marker.NULL;
             case LiteralTree literal -> Value.constant(literal.getValue());
             case IdentifierTree name when name.getName().contentEquals("this") ->
                     bindings.receiver();
@@ -280,18 +316,10 @@ final class Expressions {
             throw new UnsupportedConstructException(
                     "an anonymous class", "Use a lambda or a record.");
         }
-        if (classOf(creation) == TreeSet.class && !hasNaturallyOrderedElements(creation)) {
-            throw new UnsupportedConstructException(
-                    "a TreeSet with a custom order", "Use plus from Values, or a HashSet.");
-        }
+        evaluator.sortedCollections().requireNaturalOrder(creation);
         return evaluator.construct(
                 (ExecutableElement) sources.elementOf(creation),
                 evaluateAll(creation.getArguments(), bindings));
-    }
-
-    private boolean hasNaturallyOrderedElements(NewClassTree creation) {
-        var typeArguments = ((DeclaredType) sources.typeOf(creation)).getTypeArguments();
-        return typeArguments.size() == 1 && JavaTypes.isNaturallyOrdered(typeArguments.getFirst());
     }
 
     private List<Value> evaluateAll(List<? extends ExpressionTree> arguments, Bindings bindings) {
@@ -311,8 +339,12 @@ final class Expressions {
 
     private Value evaluateReference(MemberReferenceTree reference, Bindings bindings) {
         if (!(sources.elementOf(reference) instanceof ExecutableElement method)
-                || SourceIndex.ownerOf(method).getSimpleName().contentEquals("TreeSet")) {
-            throw new UnsupportedConstructException("the method reference " + reference);
+                || method.getKind() == ElementKind.CONSTRUCTOR
+                        && SourceIndex.ownerOf(method)
+                                .toString()
+                                .matches("java\\.util\\.Tree(Set|Map)")) {
+            throw new UnsupportedConstructException(
+                    "the method reference " + reference, "Use a lambda.");
         }
         if (method.getKind() == ElementKind.CONSTRUCTOR) {
             return function(reference, arguments -> evaluator.construct(method, arguments));
@@ -348,12 +380,5 @@ final class Expressions {
                                 Failures.possiblySkipped(() ->
                                         requireNonNull(
                                                 declaration, guardedBody.apply(arguments)))));
-    }
-
-    /// Evaluates the arguments of a call to a library method.
-    LibraryCall libraryCall(MethodInvocationTree call, Bindings bindings) {
-        return evaluator.libraryCall(
-                (ExecutableElement) sources.elementOf(call),
-                evaluateAll(call.getArguments(), bindings));
     }
 }

@@ -1,7 +1,6 @@
 package dev.ironwright.prover.source;
 
 import dev.ironwright.protocols.HostId;
-import dev.ironwright.prover.logic.Term;
 import dev.ironwright.prover.value.Choices;
 import dev.ironwright.prover.value.SymbolicCollection;
 import dev.ironwright.prover.value.UnsupportedConstructException;
@@ -13,7 +12,6 @@ import java.util.Set;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
-import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
 /// Classifies static types, and applies them to values.
@@ -89,14 +87,6 @@ final class JavaTypes {
         } else if (value instanceof SymbolicCollection collection && collection.isSet() != isSet) {
             throw new UnsupportedConstructException("a value that may be a set or a list");
         }
-    }
-
-    /// Returns a substitute for a rejected expression, with which no later branch is skipped.
-    static Value placeholderOf(TypeMirror type) {
-        boolean isBoolean = type.getKind() == TypeKind.BOOLEAN;
-        return isBoolean || isInteger(type)
-                ? convert(Value.of(Term.freshVariable(isBoolean)), type)
-                : Value.Marker.UNDEFINED;
     }
 
     static boolean isInteger(TypeMirror type) {

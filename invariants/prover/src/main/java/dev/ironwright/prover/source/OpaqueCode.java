@@ -43,10 +43,6 @@ import javax.lang.model.type.DeclaredType;
 
 /// Translates the uses of [Opaque] methods and types to [UnknownCalls].
 public final class OpaqueCode {
-    static final String REMEDY =
-            "You can move the code to an @Opaque method, and state what the proof needs of it in a"
-                    + " Contract.";
-
     private static final String GHOST = "the ghost variables";
     private static final String UNREAD_GHOSTS = "the ghosts that no requested claim reads";
 

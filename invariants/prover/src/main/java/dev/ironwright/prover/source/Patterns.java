@@ -18,6 +18,7 @@ import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.value.Choices;
 import dev.ironwright.prover.value.Failures;
 import dev.ironwright.prover.value.Nulls;
+import dev.ironwright.prover.value.Rejections;
 import dev.ironwright.prover.value.UnsupportedConstructException;
 import dev.ironwright.prover.value.Value;
 import dev.ironwright.prover.value.Value.Marker;
@@ -106,7 +107,16 @@ record Patterns(SourceIndex sources, Evaluator evaluator, Expressions expression
             }
             default ->
                     sources.locatedAt(
-                            condition, () -> testInstance((InstanceOfTree) condition, bindings));
+                            condition,
+                            () ->
+                                    Rejections.recover(
+                                            () ->
+                                                    testInstance(
+                                                            (InstanceOfTree) condition, bindings),
+                                            () ->
+                                                    evaluator
+                                                            .substitutes()
+                                                            .skipTest(condition, bindings)));
         };
     }
 

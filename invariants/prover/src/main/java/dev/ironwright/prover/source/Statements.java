@@ -4,15 +4,16 @@ import com.sun.source.tree.AssertTree;
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.BreakTree;
+import com.sun.source.tree.ConditionalExpressionTree;
 import com.sun.source.tree.ContinueTree;
 import com.sun.source.tree.EmptyStatementTree;
 import com.sun.source.tree.EnhancedForLoopTree;
 import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.ForLoopTree;
-import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.IfTree;
 import com.sun.source.tree.LambdaExpressionTree;
+import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.ReturnTree;
@@ -25,7 +26,6 @@ import com.sun.source.tree.WhileLoopTree;
 import com.sun.source.tree.YieldTree;
 
 import dev.ironwright.protocols.Values;
-import dev.ironwright.prover.library.Library;
 import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.value.Choices;
 import dev.ironwright.prover.value.Failures;
@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
@@ -54,6 +55,7 @@ final class Statements {
     private final Loops loops;
     private final LoopHeaders loopHeaders;
     private final Updates updates;
+    private final Mutations mutations;
 
     Statements(SourceIndex sources, Expressions expressions, Evaluator evaluator) {
         this.evaluator = evaluator;
@@ -62,6 +64,7 @@ final class Statements {
         loops = new Loops(sources, this);
         loopHeaders = new LoopHeaders(sources, expressions);
         updates = new Updates(sources);
+        mutations = new Mutations(sources, evaluator, expressions);
     }
 
     /// Returns the result of the enclosing method.
@@ -82,12 +85,26 @@ final class Statements {
     private Value executeOrSkip(
             StatementTree statement, Bindings bindings, Function<Bindings, Value> continuation) {
         return switch (statement.getKind()) {
-            case FOR_LOOP, ENHANCED_FOR_LOOP, WHILE_LOOP, DO_WHILE_LOOP, LABELED_STATEMENT, TRY ->
+            case FOR_LOOP,
+                    ENHANCED_FOR_LOOP,
+                    WHILE_LOOP,
+                    DO_WHILE_LOOP,
+                    LABELED_STATEMENT,
+                    TRY,
+                    SYNCHRONIZED ->
                     Rejections.recover(
                             () -> executeByKind(statement, bindings, continuation),
-                            () -> continuation.apply(bindings));
+                            () -> continuation.apply(skip(statement, bindings)));
+            case RETURN ->
+                    Rejections.recover(
+                            () -> executeByKind(statement, bindings, continuation),
+                            () -> Marker.UNDEFINED);
             default -> executeByKind(statement, bindings, continuation);
         };
+    }
+
+    private Bindings skip(Tree rejectedCode, Bindings bindings) {
+        return evaluator.substitutes().skip(rejectedCode, bindings);
     }
 
     private Value executeByKind(
@@ -97,15 +114,13 @@ final class Statements {
             case EmptyStatementTree _ -> continuation.apply(bindings);
             case VariableTree variable -> declare(variable, bindings, continuation);
             case ReturnTree exit when exit.getExpression() != null ->
-                    expressions.evaluate(exit.getExpression(), bindings);
+                    evaluateResult(exit.getExpression(), bindings);
             case IfTree choice ->
-                    expressions
-                            .patterns()
-                            .branch(
-                                    choice.getCondition(),
-                                    bindings,
-                                    it -> execute(choice.getThenStatement(), it, continuation),
-                                    it -> execute(choice.getElseStatement(), it, continuation));
+                    mutations.branch(
+                            choice.getCondition(),
+                            bindings,
+                            it -> execute(choice.getThenStatement(), it, continuation),
+                            it -> execute(choice.getElseStatement(), it, continuation));
             case ExpressionStatementTree effect ->
                     executeEffect(effect.getExpression(), bindings, continuation);
             case EnhancedForLoopTree loop ->
@@ -136,6 +151,25 @@ final class Statements {
             }
             default -> throw unsupported(statement);
         };
+    }
+
+    /// No statement follows a result, so its condition may change a collection.
+    private Value evaluateResult(ExpressionTree result, Bindings bindings) {
+        if (mutations.occurIn(result) && sources.typeOf(result).getKind() == TypeKind.BOOLEAN) {
+            return mutations.branch(
+                    result, bindings, _ -> Value.constant(true), _ -> Value.constant(false));
+        }
+        if (result instanceof ConditionalExpressionTree choice
+                && mutations.occurIn(choice.getCondition())) {
+            return JavaTypes.convert(
+                    mutations.branch(
+                            choice.getCondition(),
+                            bindings,
+                            it -> expressions.evaluate(choice.getTrueExpression(), it),
+                            it -> expressions.evaluate(choice.getFalseExpression(), it)),
+                    sources.typeOf(choice));
+        }
+        return expressions.evaluate(result, bindings);
     }
 
     private Value executeLoop(
@@ -184,21 +218,36 @@ final class Statements {
             case DO_WHILE_LOOP ->
                     new UnsupportedConstructException(
                             "a do loop", "Use a while loop. " + InvariantLoop.REMEDY);
-            case RETURN -> new UnsupportedConstructException("a return statement without a value");
+            case RETURN ->
+                    new UnsupportedConstructException(
+                            "a return statement without a value",
+                            "Put the statements that follow it in an else branch.");
+            case TRY ->
+                    new UnsupportedConstructException(
+                            "a try statement",
+                            "Test for the cause of the exception beforehand, or move the statement"
+                                    + " to an @Opaque method.");
+            case SYNCHRONIZED ->
+                    new UnsupportedConstructException(
+                            "a synchronized statement", "Remove it, because each step is atomic.");
             default ->
                     new UnsupportedConstructException(
-                            "a " + Expressions.kindName(statement) + " statement");
+                            "a " + Expressions.kindName(statement) + " statement",
+                            "Declare it as a member of the model's class.");
         };
     }
 
     private Value declare(
             VariableTree declaration, Bindings bindings, Function<Bindings, Value> continuation) {
         var variable = sources.elementOf(declaration);
-        return declaration.getInitializer() == null
+        var initializer = declaration.getInitializer();
+        return initializer == null
                 ? continuation.apply(bindings.with(variable, Marker.UNDEFINED))
                 : resolve(
                         variable,
-                        assign(variable, declaration.getInitializer(), bindings),
+                        Rejections.recover(
+                                () -> assign(variable, initializer, bindings),
+                                () -> skip(declaration, bindings)),
                         continuation);
     }
 
@@ -233,10 +282,18 @@ final class Statements {
             var optional =
                     expressions.evaluate(
                             ((MemberSelectTree) call.getMethodSelect()).getExpression(), bindings);
+            // Java evaluates the receiver of a reference even if the optional is empty.
+            for (var function : call.getArguments()) {
+                if (function instanceof MemberReferenceTree) {
+                    expressions.evaluate(function, bindings);
+                }
+            }
             return Choices.resolve(
                     optional, it -> executeIfPresent(call, it, bindings, continuation));
         }
-        var next = Rejections.recover(() -> applyEffect(expression, bindings), () -> bindings);
+        var next =
+                Rejections.recover(
+                        () -> applyEffect(expression, bindings), () -> skip(expression, bindings));
         return expression instanceof AssignmentTree assignment
                 ? resolve(sources.elementOf(assignment.getVariable()), next, continuation)
                 : continuation.apply(next);
@@ -260,19 +317,42 @@ final class Statements {
         if (!(optional instanceof Value.OptionalValue(var isPresent, var content))) {
             throw optional.unsupportedUse();
         }
-        var lambdas = Values.map(call.getArguments(), LambdaExpressionTree.class::cast);
-        var parameter = sources.elementOf(lambdas.getFirst().getParameters().getFirst());
+        var functions = call.getArguments();
         return Choices.branch(
                 isPresent,
                 () ->
-                        executeBody(
-                                lambdas.getFirst().getBody(),
-                                bindings.with(parameter, content),
-                                continuation),
+                        executeFunction(
+                                functions.getFirst(), List.of(content), bindings, continuation),
                 () ->
-                        lambdas.size() == 1
+                        functions.size() == 1
                                 ? continuation.apply(bindings)
-                                : executeBody(lambdas.getLast().getBody(), bindings, continuation));
+                                : executeFunction(
+                                        functions.getLast(), List.of(), bindings, continuation));
+    }
+
+    /// Calls a lambda or a method reference as a statement, so that it may change a collection.
+    private Value executeFunction(
+            ExpressionTree function,
+            List<Value> arguments,
+            Bindings bindings,
+            Function<Bindings, Value> continuation) {
+        if (function instanceof LambdaExpressionTree lambda) {
+            var parameters = Values.map(lambda.getParameters(), sources::elementOf);
+            return executeBody(
+                    lambda.getBody(),
+                    Evaluator.bind(bindings, parameters, arguments),
+                    continuation);
+        }
+        var reference = (MemberReferenceTree) function;
+        Supplier<Bindings> call =
+                () -> {
+                    if (updates.isMutatingReference(reference)) {
+                        return mutations.apply(reference, arguments, bindings).bindings();
+                    }
+                    expressions.evaluate(reference, bindings).call(arguments.toArray(Value[]::new));
+                    return bindings;
+                };
+        return continuation.apply(Rejections.recover(call, () -> skip(reference, bindings)));
     }
 
     /// Continues for each value that a variable may have, so that all of its uses agree.
@@ -300,13 +380,10 @@ final class Statements {
             return bindings.with(variable, Marker.NULL);
         }
         if (newValue instanceof MethodInvocationTree call && updates.isMutatingCall(call)) {
-            var receiver = ((MemberSelectTree) call.getMethodSelect()).getExpression();
-            var nextBindings = mutateCollection(call, receiver, bindings);
-            var result =
-                    Library.resultOfMutation(
-                            expressions.evaluate(receiver, bindings),
-                            expressions.libraryCall(call, bindings));
-            return nextBindings.with(variable, acceptsNull ? result : Nulls.requireNonNull(result));
+            var effect = mutations.apply(call, bindings);
+            var result = effect.result().get();
+            return effect.bindings()
+                    .with(variable, acceptsNull ? result : Nulls.requireNonNull(result));
         }
         return bindings.with(
                 variable,
@@ -361,28 +438,12 @@ final class Statements {
         if (call.toString().equals("super()")) {
             return bindings;
         }
-        if (updates.isMutatingCall(call)
-                && call.getMethodSelect() instanceof MemberSelectTree select) {
-            return mutateCollection(call, select.getExpression(), bindings);
+        if (updates.isMutatingCall(call)) {
+            return mutations.apply(call, bindings).bindings();
         }
+
         // Every method that can be evaluated is pure, so the call matters only if it throws.
         expressions.evaluate(call, bindings);
         return bindings;
-    }
-
-    private Bindings mutateCollection(
-            MethodInvocationTree call, ExpressionTree receiver, Bindings bindings) {
-        var variable =
-                sources.findElement(receiver).filter(_ -> receiver instanceof IdentifierTree);
-        var collection = variable.flatMap(bindings::find);
-        if (collection.isEmpty()
-                || !new LocalVariables(sources).isUnaliasedDuring(variable.orElseThrow(), call)) {
-            throw new UnsupportedConstructException(
-                    "a change to a collection that may have an alias",
-                    "Use plus, minus, append, replace or put from Values.");
-        }
-        return bindings.with(
-                variable.orElseThrow(),
-                Library.mutate(collection.get(), expressions.libraryCall(call, bindings)));
     }
 }

@@ -8,6 +8,7 @@ import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.LiteralTree;
+import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.Tree;
@@ -35,7 +36,7 @@ record Updates(SourceIndex sources) {
         AND,
         /// `x |= operand` or `x = true`.
         OR,
-        /// `x.add(…)`, `x = plus(x, …)` and their relatives.
+        /// `x = plus(x, …)`, `x.add(…)` if its result is not used, and their relatives.
         INSERT,
         /// `x = put(x, …)`, or `x.put(…)` if its result is not used.
         PUT,
@@ -87,7 +88,11 @@ record Updates(SourceIndex sources) {
                             && isMutatingCall(call) ->
                     switch (select.getIdentifier().toString()) {
                         case "add", "addAll" ->
-                                update(select.getExpression(), Operation.INSERT, null, 1);
+                                update(
+                                        select.getExpression(),
+                                        isResultUsed(call) ? Operation.OTHER : Operation.INSERT,
+                                        null,
+                                        1);
                         case "put" ->
                                 update(
                                         select.getExpression(),
@@ -102,8 +107,24 @@ record Updates(SourceIndex sources) {
                                         1);
                         default -> update(select.getExpression(), Operation.OTHER, null, 1);
                     };
+            case MemberReferenceTree reference when isMutatingReference(reference) ->
+                    update(
+                            reference.getQualifierExpression(),
+                            reference.getName().contentEquals("add")
+                                    ? Operation.INSERT
+                                    : Operation.OTHER,
+                            null,
+                            1);
             default -> Optional.empty();
         };
+    }
+
+    /// Returns true for a reference such as `list::add` that `ifPresent` calls.
+    boolean isMutatingReference(MemberReferenceTree reference) {
+        return sources.declarationOf(sources.elementOf(reference)) == null
+                && !sources.elementOf(reference).getModifiers().contains(Modifier.STATIC)
+                && LocalVariables.isMutatingMethod(reference.getName().toString())
+                && new LocalVariables(sources).isIfPresentCall(sources.parentOf(reference));
     }
 
     private boolean isResultUsed(MethodInvocationTree call) {

@@ -33,7 +33,8 @@ public final class Permutations {
             return SymbolicCollection.EMPTY;
         }
         if (kinds.size() > 1) {
-            throw new UnsupportedConstructException("the order of values of different classes");
+            throw new UnsupportedConstructException(
+                    "the order of values of different classes", "Wrap them in one record.");
         }
         var chosen = new Chosen("order", List.of(Chosen.generic(List.class, List.copyOf(kinds))));
         UnaryOperator<Value> restore = it -> retyped(it, Pair.class, Map.Entry.class);
@@ -44,7 +45,10 @@ public final class Permutations {
                         Terms.and(
                                 elements.allMatch(list::contains),
                                 list.allMatch(elements::contains),
-                                inversionsOf(list, compare).isEmpty());
+                                inversionsOf(list, compare).isEmpty(),
+                                comparison.isPresent() && !Translation.unfolds()
+                                        ? countsOf(list, elements)
+                                        : Terms.TRUE);
         var fits = canBeListed(elements, compare);
         chosen.defineSizes(() ->
                 Terms.implies(
@@ -61,6 +65,22 @@ public final class Permutations {
                         plain,
                         (a, b) -> compare.apply(restore.apply(a), restore.apply(b))));
         return list;
+    }
+
+    /// A sorted list is as long as its source, and repeats no element of a set.
+    private static Term countsOf(SymbolicCollection list, SymbolicCollection elements) {
+        SymbolicCollection.Condition isRepeated =
+                later ->
+                        SymbolicCollection.indices(later.term())
+                                .anyMatch(it ->
+                                        Equality.of(
+                                                list.elementAt(it.term()),
+                                                list.elementAt(later.term())));
+        return Terms.and(
+                Terms.equal(list.size(), elements.size()),
+                elements.isSet()
+                        ? Terms.not(SymbolicCollection.indices(list.size()).anyMatch(isRepeated))
+                        : Terms.TRUE);
     }
 
     /// The facts also cover code that does not run. A key that throws has no consistent value
@@ -147,6 +167,7 @@ public final class Permutations {
                         Values.map(variables, it -> typeOf(fields.get(declared.indexOf(it)))));
             }
         }
-        throw new UnsupportedConstructException("the order of these elements", "Use a List.");
+        throw new UnsupportedConstructException(
+                "the order of these elements", "Keep them in a List, or wrap each in a record.");
     }
 }

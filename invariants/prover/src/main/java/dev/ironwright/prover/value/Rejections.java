@@ -1,6 +1,7 @@
 package dev.ironwright.prover.value;
 
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.function.Supplier;
 
 /// Lets a translation continue after unsupported constructs, so that one run can list them all.
@@ -30,6 +31,9 @@ public final class Rejections {
     }
 
     /// Runs an evaluation. Within [#collect], a rejection is recorded and the substitute is used.
+    ///
+    /// A value of a form that the translator does not expect is a rejection too, so that the user
+    /// gets its line.
     public static <T> T recover(Supplier<T> evaluation, Supplier<T> substitute) {
         try {
             return evaluation.get();
@@ -39,6 +43,16 @@ public final class Rejections {
             }
             collected().add(e);
             return substitute.get();
+        } catch (ClassCastException
+                | IndexOutOfBoundsException
+                | NoSuchElementException
+                | NullPointerException e) {
+            if (areCollected()) {
+                return substitute.get(); // An earlier substitute may be the cause.
+            }
+            var rejection = new UnsupportedConstructException("this combination of constructs");
+            rejection.initCause(e);
+            throw rejection;
         }
     }
 

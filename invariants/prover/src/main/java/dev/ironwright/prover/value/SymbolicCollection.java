@@ -302,6 +302,11 @@ public final class SymbolicCollection implements Value {
                 : this;
     }
 
+    /// Returns the same elements in another order.
+    SymbolicCollection orderedBy(Selector order) {
+        return new SymbolicCollection(isSet, matchQuery, countQuery, null, order);
+    }
+
     /// Returns the same list, of which a filtered part has an unknown order.
     public SymbolicCollection withUnorderedParts() {
         return new SymbolicCollection(isSet, matchQuery, countQuery, elementAtIndex, null);
@@ -432,10 +437,7 @@ public final class SymbolicCollection implements Value {
                             it -> Terms.less(Terms.ZERO, function.apply(it).count(condition));
                     return function.apply(select(hasMatch, rank)).elementAt(Terms.ZERO);
                 };
-        return selector == null
-                ? results
-                : new SymbolicCollection(
-                        false, results.matchQuery, results.countQuery, null, order);
+        return selector == null ? results : results.orderedBy(order);
     }
 
     /// Returns the list of these elements, followed by those of `suffix`.
@@ -479,7 +481,7 @@ public final class SymbolicCollection implements Value {
     public SymbolicCollection minus(Value removedElement) {
         if (!isSet) {
             throw new UnsupportedConstructException(
-                    "remove on a list", "Use Values.removeAt or Values.filter.");
+                    "minus on a list", "Use Values.removeAt or Values.filter.");
         }
         return new SymbolicCollection(
                 true,

@@ -53,13 +53,15 @@ public record SymbolicMap(SymbolicCollection keys, UnaryOperator<Value> lookup) 
         return Choices.merge(keys.contains(key), valueAt(key), defaultValue);
     }
 
-    /// Returns the value of each key, in unknown order.
+    /// Returns the value of each key, in the order of the keys, which is usually unknown.
     public SymbolicCollection values() {
         return keys.map(this::valueAt);
     }
 
     public SymbolicCollection entries() {
-        return keys.map(key -> Value.composite(Map.Entry.class, key, valueAt(key))).asDistinctSet();
+        var entries = keys.map(key -> Value.composite(Map.Entry.class, key, valueAt(key)));
+        var set = entries.asDistinctSet();
+        return keys.isOrdered() ? set.orderedBy(entries::select) : set;
     }
 
     public SymbolicMap put(Value changedKey, Value newValue) {

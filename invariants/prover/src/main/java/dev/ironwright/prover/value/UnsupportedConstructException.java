@@ -14,9 +14,10 @@ public final class UnsupportedConstructException extends RuntimeException {
     private int line;
     private boolean isModelError;
 
-    /// Creates an exception for a construct, which is described by a noun phrase.
+    /// Creates an exception for a construct, which is described by a noun phrase, in code that an
+    /// opaque method could hide.
     public UnsupportedConstructException(String construct) {
-        this(construct, null);
+        this(construct, Remedies.OPAQUE_METHOD);
     }
 
     /// Creates an exception with a sentence that gives a supported alternative.

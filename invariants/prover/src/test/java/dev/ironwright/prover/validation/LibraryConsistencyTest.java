@@ -93,7 +93,6 @@ class LibraryConsistencyTest {
                     MoreFiles.getNameWithoutExtension(file),
                     OPERATION.matcher(source).results().map(MatchResult::group).toList());
         }
-        operations.remove("LibraryCall", "reduce"); // It is named only to be rejected.
 
         assertEquals(operations.keySet(), called.keySet());
         assertEquals(
