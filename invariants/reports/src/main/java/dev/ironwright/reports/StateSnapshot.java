@@ -3,6 +3,8 @@ package dev.ironwright.reports;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 import static com.google.common.collect.ImmutableMap.toImmutableMap;
 
+import java.util.LinkedHashMap;
+import dev.ironwright.protocols.Environment;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableMultiset;
@@ -58,7 +60,19 @@ public record StateSnapshot(
                 networkTree(state.network(), networkKind),
                 state.shared().map(ValueTrees::of),
                 state.ghost().map(ValueTrees::of),
-                state.environment().map(ValueTrees::of));
+                state.environment().map(it -> environmentTree(it, networkKind)));
+    }
+
+    /// Other networks omit the budget of resets, but connections show it even when it is used up.
+    private static ValueTree environmentTree(Environment environment, Network networkKind) {
+        if (networkKind != Network.CONNECTIONS) {
+            return ValueTrees.of(environment);
+        }
+        var budget = new LinkedHashMap<>(ValueTrees.fieldsOf(environment.left()).fields());
+        budget.put("resets", integerTree(environment.left().resets()));
+        var fields = new LinkedHashMap<>(ValueTrees.fieldsOf(environment).fields());
+        fields.put("left", new ValueTree.RecordFields(budget, Optional.empty()));
+        return new ValueTree.RecordFields(fields, Optional.empty());
     }
 
     private static ValueTree networkTree(List<Packet<?>> packets, Network networkKind) {

@@ -3,6 +3,7 @@ package dev.ironwright.invariants.liveness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.invariants.fixtures.UpdateStream;
 import com.google.common.base.Preconditions;
 import com.google.common.collect.Iterables;
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -246,6 +247,20 @@ class StallSearchTest {
                     Step.Drop.class,
                     Iterables.getOnlyElement(prefix.transitions()).step().getClass());
         }
+    }
+
+    @Test
+    void resetStallsAStreamUnlessItIsResent() {
+        var claims = List.of("WrittenSurvives");
+        var fragile = search(UpdateStream.with("resets=1").claiming(claims), 1, 1000, PLAN);
+        var steps = fragile.stalls.confirmed().orElseThrow().prefix().transitions();
+        assertTrue(steps.stream().anyMatch(it -> it.step() instanceof Step.Reset));
+
+        var settings = "resets=1 backupCrashes=1 restarts=true resends=true";
+        var robust = search(UpdateStream.with(settings).claiming(claims), 1, 1000, PLAN).stalls;
+        assertEquals(claims, robust.searchedClaims());
+        assertEquals(Optional.empty(), robust.confirmed());
+        assertEquals(List.of(), robust.suspected());
     }
 
     @Test

@@ -1,8 +1,11 @@
 package dev.ironwright.invariants.induction;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.invariants.induction.domain.InductionException;
+import dev.ironwright.explorer.reference.FaultyProtocols;
 import com.google.common.collect.Iterables;
 
 import dev.ironwright.explorer.Control;
@@ -77,6 +80,14 @@ class InductionAgreementTest {
         Seeds.share(5, 200)
                 .mapToLong(Seeds::of)
                 .forEach(seed -> assertFaultAgreement(seed, network));
+    }
+
+    @Test
+    void faultsOnConnectionsAreRejected() {
+        var instance = FaultyProtocols.instance(20, Network.CONNECTIONS);
+        var request = new InductionRequest(List.of(), List.of(), InductionLimits.DEFAULT, Plan.DEFAULT);
+var thrown = assertThrows(InductionException.class, () -> Induction.decide(instance, request, new Control(), Induction.Listener.SILENT));
+        assertTrue(String.valueOf(thrown.getMessage()).contains("faults on connections"));
     }
 
     @Test
