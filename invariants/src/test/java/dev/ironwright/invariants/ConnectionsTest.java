@@ -7,21 +7,31 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.reference.Orbits;
 import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.invariants.fixtures.UpdateStream;
 import dev.ironwright.invariants.liveness.LivenessChecker;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.protocols.ConnectionReset;
+import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Local;
+import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.Receive;
+import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.protocols.model.Model;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
+import java.util.Optional;
 
 /// The rules of the network of connections.
 class ConnectionsTest {
@@ -104,6 +114,39 @@ class ConnectionsTest {
                 backup0: Notice
                 backup0: Apply <- primary0 Update[number=3]
                 """);
+    }
+
+    /// Each node remembers the last peer whose connection was reset.
+    static final class Mesh implements Protocol<Mesh.Bounds> {
+        record Bounds() {}
+
+        record Node(Optional<HostId> suspect) {}
+
+        @Override
+        public Setup setup(Bounds bounds) {
+            var trusting = new Node(Optional.empty());
+            return new Setup()
+                    .hosts(Node.class, 3, _ -> Outcome.to(trusting))
+                    .symmetric(Node.class)
+                    .over(Network.CONNECTIONS)
+                    .faults(new Faults().resets(1).crashes(Node.class, 1, _ -> trusting))
+                    .mayStop();
+        }
+
+        record Suspect() implements Receive<Node, ConnectionReset> {
+            @Override
+            public Outcome<Node> step(Node self, Packet<ConnectionReset> in, Local at) {
+                return to(new Node(Optional.of(in.source())));
+            }
+        }
+    }
+
+    @Test
+    void symmetryReductionVisitsOneStatePerOrbitIfHostsReceiveResets() {
+        var instance = Model.of(Mesh.class).within(new Mesh.Bounds());
+        var report = Agreement.check(instance, PLAN.withSymmetry(Plan.Symmetry.ON));
+        assertTrue(report.symmetry().reduced());
+        assertEquals(Orbits.of(instance).distinct(), report.census().distinct());
     }
 
     private static void assertReplays(String settings, String steps) {

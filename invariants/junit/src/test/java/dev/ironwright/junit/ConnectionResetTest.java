@@ -62,7 +62,11 @@ class ConnectionResetTest {
     }
 
     private static ImplementationCheck.Coverage check(boolean listens) {
-        return ImplementationCheck.of(new Suspicion(), new Suspicion.Bounds(), _ -> new SuspicionDriver(listens, new HashSet<>())).run();
+        return ImplementationCheck.of(
+                        new Suspicion(),
+                        new Suspicion.Bounds(),
+                        _ -> new SuspicionDriver(listens, new HashSet<>()))
+                .run();
     }
 
     @Test

@@ -3,19 +3,19 @@ package dev.ironwright.reports;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 import static com.google.common.collect.ImmutableMap.toImmutableMap;
 
-import java.util.LinkedHashMap;
-import dev.ironwright.protocols.Environment;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Multimaps;
 
 import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Packet;
 
 import java.math.BigInteger;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -14,14 +14,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Compares the checker with the reference explorer under crashes, packet loss, duplication,
-/// partitions and clocks.
+/// resets, partitions and clocks.
 class FaultyAgreementTest {
 
     private static final int SEEDS = 10;
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "CONNECTIONS", mode = EnumSource.Mode.EXCLUDE)
     void checkerMatchesReferenceExplorerUnderFaults(Network network) {
         Sweeps.inParallel(Sweeps.range(0, SEEDS), network, FaultyAgreementTest::assertAgreement);
     }

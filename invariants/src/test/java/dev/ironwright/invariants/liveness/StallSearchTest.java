@@ -3,7 +3,6 @@ package dev.ironwright.invariants.liveness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.fixtures.UpdateStream;
 import com.google.common.base.Preconditions;
 import com.google.common.collect.Iterables;
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -14,6 +13,7 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkPlan;
 import dev.ironwright.explorer.internal.simulation.RandomSearch;
+import dev.ironwright.invariants.fixtures.UpdateStream;
 import dev.ironwright.invariants.internal.random.RandomSearches;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Constraint;

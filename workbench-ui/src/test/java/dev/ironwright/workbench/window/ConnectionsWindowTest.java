@@ -1,10 +1,12 @@
 package dev.ironwright.workbench.window;
 
+import static dev.ironwright.workbench.window.ExploreWindowTest.current;
 import static dev.ironwright.workbench.window.ExploreWindowTest.settle;
 import static dev.ironwright.workbench.window.PartitionWindowTest.click;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.ironwright.reports.explain.Provenance;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;
@@ -70,6 +72,11 @@ class ConnectionsWindowTest {
             take(window, "Lose a packet", "Notice", "Apply", "Write", "crashes", "Write");
             window.screenshot("connection-losses");
 
+            var instance = window.model().explore().configuredModel().orElseThrow().instance();
+            var provenance = new Provenance(instance, current(window).traceFromRoot());
+            var notification = provenance.conditionsOf(5).all().getLast();
+            assertEquals(3, provenance.writerOf(notification).stateIndex());
+
             var diagram = window.model().explore().traceViewModel().sequenceDiagramProperty();
             assertEquals(
                     List.of(
@@ -80,7 +87,13 @@ class ConnectionsWindowTest {
                             "Update(number=4) 9-9 DROPPED",
                             "ConnectionReset 8-10 PENDING"),
                     Fx.call(diagram::get).arrows().stream()
-                            .map(it -> "%s %s-%s %s".formatted(it.label(), it.sendRow(), it.endRow(), it.outcome()))
+                            .map(it ->
+                                    "%s %s-%s %s"
+                                            .formatted(
+                                                    it.label(),
+                                                    it.sendRow(),
+                                                    it.endRow(),
+                                                    it.outcome()))
                             .toList());
         }
     }

@@ -4,17 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.induction.domain.InductionException;
-import dev.ironwright.explorer.reference.FaultyProtocols;
 import com.google.common.collect.Iterables;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.reference.FaultyProtocols;
 import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
+import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Packet;
@@ -85,8 +85,17 @@ class InductionAgreementTest {
     @Test
     void faultsOnConnectionsAreRejected() {
         var instance = FaultyProtocols.instance(20, Network.CONNECTIONS);
-        var request = new InductionRequest(List.of(), List.of(), InductionLimits.DEFAULT, Plan.DEFAULT);
-var thrown = assertThrows(InductionException.class, () -> Induction.decide(instance, request, new Control(), Induction.Listener.SILENT));
+        var request =
+                new InductionRequest(List.of(), List.of(), InductionLimits.DEFAULT, Plan.DEFAULT);
+        var thrown =
+                assertThrows(
+                        InductionException.class,
+                        () ->
+                                Induction.decide(
+                                        instance,
+                                        request,
+                                        new Control(),
+                                        Induction.Listener.SILENT));
         assertTrue(String.valueOf(thrown.getMessage()).contains("faults on connections"));
     }
 

@@ -10,6 +10,7 @@ import com.google.common.collect.ListMultimap;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
@@ -104,10 +105,14 @@ public final class Provenance {
         return found;
     }
 
+    /// A fault sends the notifications of resets that were not in flight before it.
     private List<Packet<?>> sentTo(int stateIndex) {
-        return trace.transitions().get(stateIndex - 1).step() instanceof Step.Taken it
+        var transition = trace.transitions().get(stateIndex - 1);
+        return transition.step() instanceof Step.Taken it
                 ? it.sent()
-                : List.of();
+                : Values.filter(
+                        transition.after().network(),
+                        it -> it.message() instanceof ConnectionReset);
     }
 
     /// Returns the value at a location, unless it does not exist in that state.
