@@ -132,6 +132,7 @@ public final class Mentions {
             case Component.Packets(var messageType) -> Optional.of(messageType);
             case Component.AllPackets(var messageType) -> Optional.of(messageType);
             case Component.AllCopies(var messageType) -> Optional.of(messageType);
+            case Component.QueuedPackets(var messageType) -> Optional.of(messageType);
             case Component.Inboxes(var messageType) -> Optional.of(messageType);
             case Component.OfState _, Component.TheBounds _, Component.Values _ -> Optional.empty();
         };

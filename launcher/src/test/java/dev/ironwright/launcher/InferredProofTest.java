@@ -306,7 +306,7 @@ class InferredProofTest {
 
     @Tag("integration")
     @Test
-    void noLemmaIsSuggestedForAClaimThatNeedsOrderedChannels() throws IOException {
+    void lemmasAboutTheOrderOfPacketsAreFound() throws IOException {
         var source =
                 """
                 import dev.ironwright.protocols.*;
@@ -337,8 +337,8 @@ class InferredProofTest {
                 }
                 """;
         var report = Run.of("prove", save(source, 0)).out().replaceAll("\\s+", " ");
-        assertTrue(report.contains("No lemma suffices: the prover ignores the order"), report);
-        assertFalse(report.contains("implements Invariant"), report);
+        assertTrue(report.contains("Queued<Order>"), report);
+        assertTrue(report.contains("Proved: RingsOnlyIfArmed holds"), report);
     }
 
     @Tag("integration")

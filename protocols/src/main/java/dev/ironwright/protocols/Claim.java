@@ -10,6 +10,7 @@ package dev.ironwright.protocols;
 ///
 /// - [At]: each host of a role, with its state
 /// - [Packet]: each packet of a type in the network
+/// - [Queued]: each packet of a type on an ordered network, with its position in its channel
 /// - [Inbox]: each host, with the packets addressed to it
 /// - [Hosts], [Packets], [PacketCopies]: the whole collection, for example to count a quorum
 /// - [Change]: each host of a role before and after a step, in a [StepInvariant]

@@ -332,6 +332,7 @@ final class SymmetricCalls {
                             || isAccessor
                             || name.matches(
                                     "to|stay|oneOf|send|broadcast|write|part|implies|size|isEmpty|count|distinct")
+                            || member.matches("Queued.(precedes|ahead|behind|between)")
                             || member.matches(
                                     "Hosts.state|Inbox.host|HostId.role|Environment.(isUp|connects|clock)"));
             return of(Kind.RENAMED);

@@ -44,6 +44,7 @@ final class ClaimReadSet {
             case Component.Packets(var messageType) -> messageTypesReadSingly.add(messageType);
             case Component.AllPackets(var messageType) -> messageTypesReadAsSet.add(messageType);
             case Component.AllCopies(var messageType) -> messageTypesReadAsSet.add(messageType);
+            case Component.QueuedPackets _ -> messageTypesReadAsSet.add(Message.class);
             case Component.Inboxes(var messageType) -> messageTypesReadAsSet.add(messageType);
             case Component.Abstraction(var _, var refinement) -> addAbstractionReads(refinement);
             case Component.Changes(var stateType) -> addStateChangeReads(stateType);

@@ -72,6 +72,7 @@ public final class PartialOrderSupport {
     private static boolean readsPackets(Component component) {
         return component instanceof Component.Packets
                 || component instanceof Component.AllPackets
+                || component instanceof Component.QueuedPackets
                 || component instanceof Component.Inboxes
                 || component instanceof Component.Abstraction;
     }

@@ -14,10 +14,12 @@ import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Invariant;
+import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.PacketCopies;
 import dev.ironwright.protocols.Packets;
+import dev.ironwright.protocols.Queued;
 import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.StepConstraint;
@@ -244,6 +246,7 @@ public final class Claims {
         return switch (component) {
             case Component.Hosts(var role) -> hosts(role, after);
             case Component.Packets(var message) -> packets(message, after);
+            case Component.QueuedPackets(var message) -> queued(message, after);
             case Component.AllHosts(var role) -> List.of(new Hosts(hosts(role, after)));
             case Component.AllCopies(var message) ->
                     List.of(
@@ -283,6 +286,32 @@ public final class Claims {
         return state.wire().packets().stream()
                 .distinct()
                 .filter(packet -> message.isInstance(packet.message()))
+                .toList();
+    }
+
+    private static List<Queued<?>> queued(Class<?> message, State state) {
+        var all = state.wire().packets();
+        var values = new ArrayList<Queued<?>>();
+        for (int i = 0; i < all.size(); i++) {
+            var packet = all.get(i);
+            if (message.isInstance(packet.message())) {
+                values.add(
+                        new Queued<>(
+                                packet.source(),
+                                packet.destination(),
+                                packet.message(),
+                                inChannelOf(packet, all.subList(0, i)),
+                                inChannelOf(packet, all.subList(i + 1, all.size()))));
+            }
+        }
+        return values;
+    }
+
+    private static List<Message> inChannelOf(Packet<?> packet, List<Packet<?>> packets) {
+        return packets.stream()
+                .filter(it -> it.source().equals(packet.source()))
+                .filter(it -> it.destination().equals(packet.destination()))
+                .<Message>map(Packet::message)
                 .toList();
     }
 

@@ -136,8 +136,8 @@ final class CounterexampleSearch {
                                 + (bounds.isEmpty() ? "" : " at " + bounds)
                                 + ": "
                                 + error.problem(),
-                        "Opaque code must not fail, even without constraints, fault budgets and the"
-                                + " order of packets. Guard the call, or return a result for these"
+                        "Opaque code must not fail, even without constraints and fault budgets."
+                                + " Guard the call, or return a result for these"
                                 + " arguments.")
                 .asModelError();
     }

@@ -7,6 +7,7 @@ import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.solver.ModelFinder;
 import dev.ironwright.prover.solver.QueryFolder;
 import dev.ironwright.prover.system.EnvironmentSteps;
+import dev.ironwright.prover.system.TransitionSystem;
 import dev.ironwright.prover.validation.CounterexampleReader;
 import dev.ironwright.prover.validation.ModelSizes;
 import dev.ironwright.prover.validation.SolverCounterexample;
@@ -59,15 +60,22 @@ final class FailureAnalysis {
         var system = model.system();
         var vocabulary =
                 Failures.ignored(() ->
-                        system.areEqual(
-                                system.arbitraryState("", Map.of()),
-                                system.arbitraryState("other!", Map.of())));
+                        Terms.and(
+                                vocabularyOf(system),
+                                system.layout().network().ordered()
+                                        ? vocabularyOf(system.withoutOrder())
+                                        : Terms.TRUE));
         return new ModelFinder(
                 vocabulary,
                 preferences,
                 Library.computedFunctions(),
                 translated.isSafetyDraft(),
                 shouldStop);
+    }
+
+    private static Term vocabularyOf(TransitionSystem system) {
+        return system.areEqual(
+                system.arbitraryState("", Map.of()), system.arbitraryState("other!", Map.of()));
     }
 
     List<ProofFindings.Failure> failures() {

@@ -40,7 +40,7 @@ public record LemmaProof(ProofReport report, Loaded model, Optional<Search> sear
     /// A reason why no hint can make a search succeed.
     public enum DeadEnd {
         /// A claim is false in an execution that the prover considers, although the model may
-        /// exclude it by the order of packets, a constraint or a budget.
+        /// exclude it by a constraint or a budget.
         FALSE_CLAIM,
         /// The search does not run in a model with a loop invariant.
         LOOP_INVARIANT

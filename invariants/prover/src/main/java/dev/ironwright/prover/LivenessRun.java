@@ -83,7 +83,7 @@ final class LivenessRun {
         this.translated = translated;
         this.budget = budget;
         this.progressListener = progressListener;
-        system = translated.model().system();
+        system = translated.model().system().withoutOrder();
         plan = translated.livenessPlan();
         claims = plan.inOrder();
         lassos = new ShortLassoSearch(translated.sizes(), budget, progressListener);
@@ -245,7 +245,7 @@ final class LivenessRun {
                             new CounterexampleReader(
                                     translated.model(),
                                     translated.sizes(),
-                                    obligations.state(),
+                                    obligations.unorderedState(),
                                     lemmas,
                                     Set.of());
                     var state =

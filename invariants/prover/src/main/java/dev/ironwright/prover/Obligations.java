@@ -25,6 +25,7 @@ import dev.ironwright.prover.system.SymbolicStep;
 import dev.ironwright.prover.system.TransitionSystem;
 import dev.ironwright.prover.value.Chosen;
 import dev.ironwright.prover.value.Failures;
+import dev.ironwright.prover.value.Role;
 import dev.ironwright.prover.value.StatePaths;
 import dev.ironwright.prover.value.UnknownCalls;
 
@@ -107,11 +108,13 @@ final class Obligations {
     private final Discharges discharges = new Discharges();
     private final Map<FailedAttempt, Answer> failedAttempts = new HashMap<>();
     private final Map<Property, TranslatedPremise> premiseFormulas = new HashMap<>();
+    private final Map<Property, TranslatedPremise> unorderedFormulas = new HashMap<>();
     private final Map<String, Cases<SymbolicState>> successorsByStep = new HashMap<>();
     private final Map<String, Cases<SymbolicStep>> stepsByName = new HashMap<>();
 
     private List<GuessedInvariant> guesses = List.of();
     private SymbolicState state;
+    private SymbolicState unorderedState;
 
     Obligations(
             TranslatedModel translated,
@@ -124,6 +127,13 @@ final class Obligations {
         this.progressListener = progressListener;
         system = model.system();
         state = system.arbitraryState("", Map.of());
+        unorderedState = withoutOrder(Map.of());
+    }
+
+    private SymbolicState withoutOrder(Map<String, Role> roles) {
+        return state.network().isOrdered()
+                ? system.withoutOrder().arbitraryState("", roles)
+                : state;
     }
 
     int dischargedCount() {
@@ -170,7 +180,9 @@ final class Obligations {
         if (!GuessedInvariant.rolesByPath(newGuesses)
                 .equals(GuessedInvariant.rolesByPath(guesses))) {
             state = system.arbitraryState("", GuessedInvariant.rolesByPath(newGuesses));
+            unorderedState = withoutOrder(GuessedInvariant.rolesByPath(newGuesses));
             premiseFormulas.clear();
+            unorderedFormulas.clear();
             successorsByStep.clear();
             stepsByName.clear();
         }
@@ -336,14 +348,31 @@ final class Obligations {
                 .flatMap(Optional::stream);
     }
 
-    /// Returns the guesses and these claims as the premises of a liveness proof.
+    /// Returns the state of liveness proofs, which forgets the order of packets.
+    SymbolicState unorderedState() {
+        return unorderedState;
+    }
+
+    /// Returns the guesses and these claims as the premises of a liveness proof, which cannot use
+    /// a claim about the order of packets.
     Queries.Invariants asInvariants(List<SymbolicClaim> claims) {
-        var premises = withGuesses(claims);
+        var premises = withGuesses(Values.filter(claims, it -> !it.type().readsOrder()));
+        Function<Property, TranslatedPremise> translation =
+                state.equals(unorderedState)
+                        ? this::translationOf
+                        : it ->
+                                unorderedFormulas.computeIfAbsent(
+                                        it, _ -> translate(it, unorderedState));
         return new Queries.Invariants(
-                state,
-                formulasOf(premises),
-                formula -> formulasOf(withoutUnrelatedGuesses(premises, formula)),
-                name -> stepsByName.computeIfAbsent(name, _ -> system.stepsFrom(state, name)));
+                unorderedState,
+                formulasOf(premises, translation),
+                formula ->
+                        formulasOf(
+                                withoutUnrelatedGuesses(premises, formula, translation),
+                                translation),
+                name ->
+                        stepsByName.computeIfAbsent(
+                                name, _ -> system.stepsFrom(unorderedState, name)));
     }
 
     /// Checks proved invariants against vacuity. They hold initially, so they must be consistent.
@@ -423,7 +452,7 @@ final class Obligations {
         }
         progressListener.accept("trying to prove that " + key.name());
         var goal = Failures.attempt(violation).result();
-        var relevantPremises = withoutUnrelatedGuesses(premises, goal);
+        var relevantPremises = withoutUnrelatedGuesses(premises, goal, this::translationOf);
         var contracts = contractsFor(key.subject());
 
         var result =
@@ -461,15 +490,16 @@ final class Obligations {
     }
 
     /// Omits the guesses about fields that occur neither in the goal nor in an assumed claim.
-    private Set<Property> withoutUnrelatedGuesses(Set<Property> premises, Term goal) {
+    private static Set<Property> withoutUnrelatedGuesses(
+            Set<Property> premises, Term goal, Function<Property, TranslatedPremise> translation) {
         var functions = stateFunctionsIn(goal);
         premises.stream()
                 .filter(it -> !(it instanceof GuessedInvariant))
-                .forEach(it -> functions.addAll(translationOf(it).functions));
+                .forEach(it -> functions.addAll(translation.apply(it).functions));
         var related = new LinkedHashSet<>(premises);
         related.removeIf(it ->
                 it instanceof GuessedInvariant
-                        && Collections.disjoint(functions, translationOf(it).functions));
+                        && Collections.disjoint(functions, translation.apply(it).functions));
         return related;
     }
 
@@ -482,12 +512,12 @@ final class Obligations {
     }
 
     private TranslatedPremise translationOf(Property premise) {
-        return premiseFormulas.computeIfAbsent(
-                premise,
-                _ -> {
-                    var formula = premise.holdsIn(state);
-                    return new TranslatedPremise(formula, stateFunctionsIn(formula));
-                });
+        return premiseFormulas.computeIfAbsent(premise, _ -> translate(premise, state));
+    }
+
+    private static TranslatedPremise translate(Property premise, SymbolicState subject) {
+        var formula = premise.holdsIn(subject);
+        return new TranslatedPremise(formula, stateFunctionsIn(formula));
     }
 
     private Set<Property> withGuesses(List<? extends Property> properties) {
@@ -497,6 +527,11 @@ final class Obligations {
     }
 
     private List<Premise> formulasOf(Set<Property> premises) {
+        return formulasOf(premises, this::translationOf);
+    }
+
+    private List<Premise> formulasOf(
+            Set<Property> premises, Function<Property, TranslatedPremise> translation) {
         var formulas = new ArrayList<Premise>();
         model.assumptions().stream()
                 .filter(it -> !it.isTrue())
@@ -504,7 +539,7 @@ final class Obligations {
         for (var premise : premises) {
             assert premise.isStateInvariant() : "a step invariant says nothing about one state";
 
-            formulas.add(new Premise(premise.name(), translationOf(premise).formula));
+            formulas.add(new Premise(premise.name(), translation.apply(premise).formula));
         }
         return formulas;
     }

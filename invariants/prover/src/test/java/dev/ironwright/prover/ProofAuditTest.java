@@ -91,6 +91,18 @@ class ProofAuditTest {
         assertEquals(isError, hasError);
     }
 
+    @Test
+    void lemmasAboutTheOrderOfPacketsAreAudited() {
+        var source = TestModels.withMembers(ChannelProofsTest.MIRROR, ChannelProofsTest.LEMMAS);
+        var connected = TestModels.edited(source, "Network.ORDERED", ChannelProofsTest.CONNECTIONS);
+        assertEquals(Optional.empty(), audit(connected));
+        assertRefuted(
+                "(packet loss) breaks", TestModels.edited(source, "ORDERED", "ORDERED_LOSSY"));
+        assertRefuted(
+                "breaks Drained",
+                TestModels.edited(connected, "Packets<Message>", "Packets<Update>"));
+    }
+
     private static void assertRefuted(String step, String source) {
         var finding = audit(source).orElse("nothing");
         assertTrue(finding.contains(step), finding);

@@ -46,6 +46,7 @@ public final class ClaimEvaluator {
     private final List<Integer> stateComponentIndices;
     private final List<List<?>> domains;
     private final String predicateMethodName;
+    private final boolean readsOrder;
 
     /// The values of each component; state-dependent components have none.
     private final Object[][] constantDomains;
@@ -75,6 +76,7 @@ public final class ClaimEvaluator {
         this.domains = List.copyOf(domains);
         constantDomains = domains.stream().map(List::toArray).toArray(Object[][]::new);
         constructor = Records.constructor(claimType.record());
+        readsOrder = claimType.readsOrder();
         predicateMethodName = claimType.witness().isPresent() ? "witness" : "holds";
         stateComponentIndices =
                 IntStream.range(0, claimType.components().size())
@@ -161,9 +163,10 @@ public final class ClaimEvaluator {
 
     /// Like [#firstFailure(List, List)], but returns null if all tuples hold.
     ///
-    /// @param valuesByComponent a result of [#newValuesByComponent], completed with the
+    /// @param observedValues a result of [#newValuesByComponent], completed with the
     ///     state-dependent values
-    public @Nullable Claim firstFailure(Object[][] valuesByComponent, List<?> witnessCandidates) {
+    public @Nullable Claim firstFailure(Object[][] observedValues, List<?> witnessCandidates) {
+        var valuesByComponent = rangesOf(observedValues);
         var valueIndices = new int[valuesByComponent.length];
         var binding = new Object[valuesByComponent.length];
         var watchdog = transitionTables.invoker().watch();
@@ -198,6 +201,10 @@ public final class ClaimEvaluator {
             watchdog.leave();
             evaluationCount.add(evaluatedCount);
         }
+    }
+
+    private Object[][] rangesOf(Object[][] observedValues) {
+        return readsOrder ? QueuedRanges.of(claimType, observedValues) : observedValues;
     }
 
     /// Sets each element of `binding` to the first value of its range. Returns false if any
@@ -240,9 +247,10 @@ public final class ClaimEvaluator {
     }
 
     public void forEachFailure(
-            Object[][] valuesByComponent,
+            Object[][] observedValues,
             List<?> witnessCandidates,
             Consumer<FailingBinding> failureConsumer) {
+        var valuesByComponent = rangesOf(observedValues);
         var valueIndices = new int[valuesByComponent.length];
         var binding = new Object[valuesByComponent.length];
         for (boolean hasBinding = setFirstBinding(valuesByComponent, binding);

@@ -5,6 +5,7 @@ import dev.ironwright.explorer.tables.InboxReader;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.ObservedHostFields.FieldIds;
 import dev.ironwright.protocols.Hosts;
+import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.PacketCopies;
 import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.model.ClaimType;
@@ -146,6 +147,9 @@ public final class ObservedParts {
                     List.of(
                             new ObservedCollection(
                                     allPacketsPart(messageType, true), ObservedParts::asCopies));
+            // Caches see the whole network as one value, which ClaimEvaluator takes apart.
+            case Component.QueuedPackets _ ->
+                    nonPacketParts(new Component.AllCopies(Message.class));
             case Component.AllPackets(var messageType) ->
                     List.of(
                             new ObservedCollection(

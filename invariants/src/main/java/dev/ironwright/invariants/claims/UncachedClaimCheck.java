@@ -77,6 +77,7 @@ public final class UncachedClaimCheck {
     private static boolean readsChannels(Component component) {
         return switch (component) {
             case Component.Packets _,
+                    Component.QueuedPackets _,
                     Component.AllPackets _,
                     Component.AllCopies _,
                     Component.Inboxes _ ->

@@ -10,6 +10,7 @@ public enum SkipReason {
     LIVENESS("liveness or reachability"),
     EXTERNAL_CLIENTS("external clients are not logged"),
     CLOCKS("simultaneous clock readings are not logged"),
+    PACKET_ORDER("the contents of channels are not logged"),
     UNBOUNDED_DOMAIN("unbounded domain"),
     CLIENT_REQUESTS("the specification covers only the model's own clients"),
 

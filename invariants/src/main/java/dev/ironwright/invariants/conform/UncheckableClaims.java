@@ -60,6 +60,9 @@ final class UncheckableClaims {
         if (unloggedClientRoles.stream().anyMatch(it -> reads(claim, it))) {
             return Optional.of(SkipReason.EXTERNAL_CLIENTS);
         }
+        if (claim.readsOrder()) {
+            return Optional.of(SkipReason.PACKET_ORDER);
+        }
         if (readsEnvironment && instance.setup().faults().clocks().isPresent()) {
             return Optional.of(SkipReason.CLOCKS);
         }

@@ -93,7 +93,7 @@ final class ActionRelevance {
             case Component.Inboxes(var messageClass) -> sendsMessage(actionIndex, messageClass);
             case Component.GhostVariables(var ghostClass) ->
                     isObservedByGhost(actionIndex, ghostClass);
-            case Component.Abstraction _ -> true;
+            case Component.Abstraction _, Component.QueuedPackets _ -> true;
             case Component.TheEnvironment _, Component.TheBounds _, Component.Values _ -> false;
         };
     }

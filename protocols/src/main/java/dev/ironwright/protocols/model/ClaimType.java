@@ -17,6 +17,8 @@ import dev.ironwright.protocols.LeadsTo;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.PacketCopies;
 import dev.ironwright.protocols.Packets;
+import dev.ironwright.protocols.Queued;
+import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.StepInvariant;
 import dev.ironwright.protocols.Temporal;
 import dev.ironwright.protocols.Timely;
@@ -71,6 +73,11 @@ public record ClaimType(
         return claimInterface.isAssignableFrom(record);
     }
 
+    /// Returns true if the claim has a [Queued] component.
+    public boolean readsOrder() {
+        return components.stream().anyMatch(Component.QueuedPackets.class::isInstance);
+    }
+
     /// Returns the [Timely] assumptions. Only a proof can establish a claim that has any.
     public List<ClaimType> timeLimits() {
         return assumptions.stream().filter(it -> it.is(Timely.class)).toList();
@@ -106,6 +113,7 @@ public record ClaimType(
                     "Use At<…> for one state, or implement StepInvariant.");
         }
         rejectAmbiguousEventually(recordClass);
+        rejectUnsupportedOrder(recordClass, components);
         return new ClaimType(
                 (Class<? extends Claim>) recordClass,
                 components,
@@ -126,6 +134,19 @@ public record ClaimType(
                 .map(it -> LivenessLemmas.requireConstantLimit(of(it, modelTypes)))
                 .sorted(Comparator.comparing(ClaimType::name))
                 .toList();
+    }
+
+    /// A liveness claim follows each tuple through an execution, in which positions change.
+    private static void rejectUnsupportedOrder(Class<?> recordClass, List<Component> components) {
+        if (components.stream().anyMatch(Component.QueuedPackets.class::isInstance)
+                && Stream.of(Temporal.class, Refinement.class)
+                        .anyMatch(it -> it.isAssignableFrom(recordClass))) {
+            throw Mistake.malformed(
+                    recordClass,
+                    "a liveness claim or a refinement cannot have a Queued component: "
+                            + recordClass.getSimpleName(),
+                    "Use Packets<…> or PacketCopies<…>, and state the order in an invariant.");
+        }
     }
 
     private static void rejectAmbiguousEventually(Class<?> recordClass) {
@@ -190,6 +211,9 @@ public record ClaimType(
         }
         if (rawType == Packet.class) {
             return Optional.of(new Component.Packets(typeArgument));
+        }
+        if (rawType == Queued.class) {
+            return Optional.of(new Component.QueuedPackets(typeArgument));
         }
         if (rawType == Hosts.class) {
             return Optional.of(new Component.AllHosts(typeArgument));

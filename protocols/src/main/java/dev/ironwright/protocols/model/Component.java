@@ -12,6 +12,10 @@ public sealed interface Component {
     /// Ranges over each packet in the network with this message type.
     record Packets(Class<?> message) implements OfState {}
 
+    /// Ranges over each copy of each packet with this message type, at its position in its channel.
+    /// Its values depend on the packets of all types.
+    record QueuedPackets(Class<?> message) implements OfState {}
+
     /// The collection of all hosts with this state type.
     record AllHosts(Class<?> state) implements OfState {}
 

@@ -250,6 +250,14 @@ record ModelValidator(Setup setup) {
     }
 
     private void check(ClaimType claimType) {
+        if (claimType.readsOrder() && !setup.network().ordered()) {
+            throw Mistake.malformed(
+                    claimType.record(),
+                    "the claim %s has a Queued component, but the network is %s"
+                            .formatted(claimType.name(), setup.network().label()),
+                    "Use Packet<…>, or declare an ordered network, such as"
+                            + " `.over(Network.ORDERED)`.");
+        }
         Stream.concat(claimType.components().stream(), claimType.witness().stream())
                 .forEach(it -> checkOneGhost(claimType, it));
         Stream.concat(claimType.components().stream(), claimType.witness().stream())
@@ -290,6 +298,7 @@ record ModelValidator(Setup setup) {
             case Component.GhostVariables(var type) ->
                     findUndeclaredType(type, sharedAndGhostTypes());
             case Component.Packets _,
+                    Component.QueuedPackets _,
                     Component.AllPackets _,
                     Component.AllCopies _,
                     Component.Abstraction _,

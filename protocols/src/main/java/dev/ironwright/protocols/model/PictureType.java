@@ -36,6 +36,12 @@ public record PictureType(Class<? extends Picture> record, List<Component> compo
                     "Use At<…>, Packet<…>, Hosts<…>, Packets<…>, or the shared or"
                             + " ghost variables.");
         }
+        if (components.stream().anyMatch(Component.QueuedPackets.class::isInstance)) {
+            throw Mistake.malformed(
+                    recordClass,
+                    "a picture cannot have a Queued component: " + recordClass.getSimpleName(),
+                    "Use PacketCopies<…>, which lists the packets of each channel in order.");
+        }
         return new PictureType((Class<? extends Picture>) recordClass, components);
     }
 

@@ -390,9 +390,9 @@ public final class StatePictures {
             case Component.TheBounds _ -> List.of(instance.bounds());
             case Component.Values(var parameter) ->
                     (List) instance.domains().of(pictureType.record(), parameter);
-            case Component.Changes _, Component.Abstraction _ ->
+            case Component.Changes _, Component.Abstraction _, Component.QueuedPackets _ ->
                     throw new IllegalStateException(
-                            "a picture cannot have a Change or abstract-state component");
+                            "a picture cannot have a Change, Queued or abstract-state component");
         };
     }
 

@@ -218,13 +218,19 @@ record ClaimComparison(
                 .map("%s may list or count the clients, which servers cannot do"::formatted);
     }
 
-    /// A proof treats a positive budget as unlimited, and ignores the order of packets.
+    /// A proof treats a positive budget as unlimited.
     private boolean isUnlimited(int faultBudget) {
         return !modelled.setup().network().consumes() || (proof.isPresent() && faultBudget > 0);
     }
 
     private Optional<String> duplicationGap() {
         boolean repeats = exported.setup().serves() && exported.setup().toleratesDuplicates();
+        if (repeats && modelled.setup().network().ordered()) {
+            // A duplicate directly follows its original there, whereas a retry can come later.
+            return Optional.of(
+                    "servers may receive a repeated request after a later one, which an ordered"
+                            + " network excludes");
+        }
         return gapIf(
                 repeats && !isUnlimited(modelled.setup().faults().duplicates()),
                 "servers receive repeated requests, which the model's network lacks; prove the"

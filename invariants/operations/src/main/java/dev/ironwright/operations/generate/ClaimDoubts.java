@@ -35,15 +35,13 @@ record ClaimDoubts(
                 : status;
     }
 
-    /// The prover's samples reorder packets, so they refute nothing about an ordered network.
     private boolean isRefutedBySample(ClaimType claim) {
-        return evidence.falseInSamples().contains(claim.name())
-                && !search.report().instance().setup().network().ordered();
+        return evidence.falseInSamples().contains(claim.name());
     }
 
     private static String describeSample(String claimName) {
-        return ("%1$s is false in a state that the prover sampled, ignoring constraints, fault"
-                        + " budgets and the order of packets. Run prove --property %1$s.")
+        return ("%1$s is false in a state that the prover sampled, ignoring constraints and fault"
+                        + " budgets. Run prove --property %1$s.")
                 .formatted(claimName);
     }
 

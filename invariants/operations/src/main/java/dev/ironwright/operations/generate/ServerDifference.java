@@ -90,7 +90,7 @@ enum ServerDifference {
             Component.Hosts Component.AllHosts Component.Changes Component.Abstraction
             Component.Packets Component.AllPackets Component.AllCopies Component.Inboxes
             Component.SharedVariables Component.GhostVariables Component.TheBounds
-            Component.Values
+            Component.Values Component.QueuedPackets
             """);
 
     /// The consequence of a difference that applies.

@@ -2,7 +2,6 @@ package dev.ironwright.operations.prove;
 
 import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.operations.induct.LemmaInserter;
-import dev.ironwright.operations.induct.PacketOrder;
 import dev.ironwright.prover.LemmaProof.DeadEnd;
 import dev.ironwright.prover.ProofFindings;
 import dev.ironwright.prover.ProofOutcome;
@@ -102,9 +101,7 @@ public record LemmaSearchSection(ProofDocument document) {
                         List.of(obstacle), document.loadedModel().sources(), stepOut);
         section.addFailedCheck(obstacle, 0);
         section.addCounterexample(obstacle);
-        if (PacketOrder.isIgnoredIn(instance)) {
-            out.addText(PacketOrder.advice(instance));
-        }
+
         new ExceededMaximums(document.loadedModel()).addWarnings(instance, out);
     }
 
@@ -119,17 +116,12 @@ public record LemmaSearchSection(ProofDocument document) {
     }
 
     /// Returns the advice that replaces the request for a lemma.
-    static String adviceAt(DeadEnd deadEnd, boolean isNetworkOrdered) {
+    static String adviceAt(DeadEnd deadEnd) {
         return switch (deadEnd) {
             case FALSE_CLAIM ->
-                    isNetworkOrdered
-                            ? "No lemma suffices: the prover ignores the order of packets, and a"
-                                    + " claim is false in an execution that may reorder them."
-                                    + " Check the model instead, or make the protocol tolerate"
-                                    + " reordering."
-                            : "No lemma suffices: the prover ignores constraints and fault budgets,"
-                                    + " and a claim is false in an execution without them. Look"
-                                    + " for a violation at the bounds of that execution.";
+                    "No lemma suffices: the prover ignores constraints and fault budgets,"
+                            + " and a claim is false in an execution without them. Look"
+                            + " for a violation at the bounds of that execution.";
             case LOOP_INVARIANT ->
                     "A loop invariant disables the lemma search, so the proof has only the model's"
                             + " own lemmas. To enable the search, use a stream, or a loop that only"

@@ -9,7 +9,6 @@ import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
 import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.operations.induct.InductionDocument;
-import dev.ironwright.operations.induct.PacketOrder;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Span;
@@ -202,9 +201,7 @@ public record ProofDocument(
                 if (obligations.failures().stream().anyMatch(ProofFindings.Failure::breaksClaim)) {
                     obligations.addCounterexamples();
                     induction.ifPresent(obligations::addSuggestedLemmas);
-                    if (PacketOrder.isIgnoredIn(instance)) {
-                        out.addText(PacketOrder.advice(instance));
-                    }
+
                 } else {
                     addCounterexampleToInduction(obligation, induction.orElseThrow(), out);
                 }
@@ -341,13 +338,7 @@ public record ProofDocument(
         var verdict = outcomeSentence();
         var text =
                 obstacle()
-                        .map(it ->
-                                searchSection().describe(it)
-                                        + inductionAdvice(
-                                                it.counterexample()
-                                                        .orElseThrow()
-                                                        .size()
-                                                        .instance()))
+                        .map(it -> searchSection().describe(it) + inductionAdvice())
                         .orElse(verdict.text());
         return new Sentence(
                 verdict.severity(),
@@ -383,7 +374,7 @@ public record ProofDocument(
                             "there is a counterexample to induction%s. The claims may still be"
                                             .formatted(boundsPhrase(instance))
                                     + " true. "
-                                    + inductionAdvice(instance));
+                                    + inductionAdvice());
             case ProofOutcome.Undecided undecided ->
                     Sentence.caution(
                             "Unknown: ",
@@ -430,14 +421,10 @@ public record ProofDocument(
                 : " No contract is assumed for %s.".formatted(formatCount(count, "claim"));
     }
 
-    private String inductionAdvice(Instance instance) {
+    private String inductionAdvice() {
         var deadEnd = searchSection().deadEnd();
         if (deadEnd.isPresent()) {
-            return LemmaSearchSection.adviceAt(deadEnd.get(), PacketOrder.isIgnoredIn(instance));
-        }
-        if (PacketOrder.isIgnoredIn(instance)) {
-            return "The order of packets is ignored, so lemmas help only if the claims do not"
-                    + " depend on it.";
+            return LemmaSearchSection.adviceAt(deadEnd.get());
         }
 
         if (!proofReport.droppedLemmas().isEmpty()) {

@@ -1,7 +1,6 @@
 package dev.ironwright.operations.prove;
 
 import dev.ironwright.invariants.internal.advice.Advice;
-import dev.ironwright.operations.induct.PacketOrder;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.prover.ContractUse;
 import dev.ironwright.prover.LemmaProof.DeadEnd;
@@ -36,10 +35,6 @@ record UndecidedSection(ProofReport proofReport, ProofOutcome.Undecided undecide
             } else {
                 searchedBounds.forEach(out::addDetail);
             }
-            var instance = undecided.searchedInstances().getFirst();
-            if (PacketOrder.isIgnoredIn(instance)) {
-                out.addText(PacketOrder.advice(instance));
-            }
         }
     }
 
@@ -59,9 +54,7 @@ record UndecidedSection(ProofReport proofReport, ProofOutcome.Undecided undecide
         // Without a confirmed counterexample, the cause may be a weak loop invariant.
         boolean keepsAdvice = deadEnd.get() == DeadEnd.LOOP_INVARIANT && !failure.isConfirmed();
         return (keepsAdvice ? OpenObligationsSection.adviceFor(failure) + " " : "")
-                + LemmaSearchSection.adviceAt(
-                        deadEnd.get(),
-                        undecided.searchedInstances().stream().anyMatch(PacketOrder::isIgnoredIn));
+                + LemmaSearchSection.adviceAt(deadEnd.get());
     }
 
     String describe(Optional<DeadEnd> deadEnd) {

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 /// @param proofs the latest proof of each claim or lemma, by name
 /// @param modelError an error in the model's code that a proof attempt reached, with its bounds
 /// @param falseInSamples the claims and lemmas that a proof attempt saw false in a random walk.
-///     Such a walk ignores constraints, fault budgets and the order of packets
+///     Such a walk ignores constraints and fault budgets
 public record ClaimEvidence(
         Map<String, ClaimStatus> violations,
         Map<String, Proof> proofs,

@@ -27,6 +27,7 @@ import dev.ironwright.prover.system.TransitionSystem;
 import dev.ironwright.prover.value.Choices;
 import dev.ironwright.prover.value.Equality;
 import dev.ironwright.prover.value.Failures;
+import dev.ironwright.prover.value.QueuedPacket;
 import dev.ironwright.prover.value.Role;
 import dev.ironwright.prover.value.SymbolicCollection;
 import dev.ironwright.prover.value.SymbolicMap;
@@ -110,7 +111,10 @@ record LemmaFormula(Lemma lemma, TransitionSystem system) implements Property {
         var type = variable.sort().type();
         return switch (variable.sort().kind()) {
             case HOST -> state.hostsOf(system.layout().role(type));
-            case PACKET -> state.packetsOf(type);
+            case PACKET ->
+                    lemma.readsPositionOf(variable)
+                            ? system.queuedValues(state, type)
+                            : state.packetsOf(type);
             case VARIABLES ->
                     SymbolicCollection.of(
                             Ghost.class.isAssignableFrom(type)
@@ -132,6 +136,9 @@ record LemmaFormula(Lemma lemma, TransitionSystem system) implements Property {
         var operands = Values.map(term.operands(), it -> valueOf(it, tuple, state));
         if (operands.contains(Value.Marker.UNDEFINED)) {
             return Value.Marker.UNDEFINED;
+        }
+        if (term.operation().readsOrder()) {
+            return Value.of(orderOf(term, operands.getFirst(), operands.getLast()));
         }
         return switch (term.detail()) {
             case Variable variable -> tuple.get(variable.slot());
@@ -163,6 +170,19 @@ record LemmaFormula(Lemma lemma, TransitionSystem system) implements Property {
             default ->
                     term.is(Operation.BOUNDS) ? system.domains().bounds() : apply(term, operands);
         };
+    }
+
+    private static Term orderOf(Expression test, Value first, Value second) {
+        if (!(test.detail() instanceof Class<?> type)) {
+            return QueuedPacket.precedes(first, second);
+        }
+        var messages =
+                switch (test.operation()) {
+                    case NONE_AHEAD -> first.field(QueuedPacket.AHEAD_FIELD);
+                    case NONE_BEHIND -> first.field(QueuedPacket.BEHIND_FIELD);
+                    default -> QueuedPacket.between(first, second);
+                };
+        return Terms.not(messages.elements().anyMatch(it -> ModellingMethods.isInstance(it, type)));
     }
 
     private Value apply(Expression term, List<Value> operands) {

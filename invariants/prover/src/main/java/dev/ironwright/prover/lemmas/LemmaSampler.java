@@ -125,7 +125,7 @@ final class LemmaSampler {
                 throw new SearchFailedException(
                         "a claim is false in a random execution that ignores "
                                 + (table.hasClocks() ? "the last tick, " : "")
-                                + "constraints, fault budgets and the order of packets, with "
+                                + "constraints and fault budgets, with "
                                 + size.description(),
                         /* refutesClaim= */ true);
             }

@@ -71,19 +71,7 @@ final class ScopeDomains {
         for (var sort : sorts) {
             var seen = Observations.of(sort, samples);
             if (sort.isPacket()) {
-                var path = StatePaths.ofPackets(sort.type());
-                var columns =
-                        Values.concat(
-                                add(HostId.class, path, seen.field(0)),
-                                add(HostId.class, path, seen.field(1)));
-                relations.put(
-                        path,
-                        Values.concat(
-                                columns,
-                                add(
-                                        sort.type(),
-                                        StatePaths.field(path, "message"),
-                                        seen.field(2))));
+                addPackets(sort, seen);
             } else {
                 add(
                         sort.type(),
@@ -94,6 +82,19 @@ final class ScopeDomains {
                 scalar(SymbolicClocks.pathOf(sort.roleName()), range(CLOCK_WIDTHS * extent.width));
             }
         }
+    }
+
+    private void addPackets(Sort sort, Observations seen) {
+        var plainPath = StatePaths.ofPackets(sort.type());
+        var path = sort.isQueued() ? StatePaths.queued(plainPath) : plainPath;
+        var ends =
+                Values.concat(
+                        add(HostId.class, path, seen.field(0)),
+                        add(HostId.class, path, seen.field(1)));
+        var fields = add(sort.type(), StatePaths.field(path, "message"), seen.field(2));
+        // The message of a queued packet is a function of its ends and its stamp.
+        var stamps = range(extent.length / 2 + 2);
+        relations.put(path, Values.concat(ends, sort.isQueued() ? List.of(stamps) : fields));
     }
 
     /// Returns the domains of a relation's columns after those that identify its owner.

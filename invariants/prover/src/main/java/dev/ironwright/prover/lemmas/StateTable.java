@@ -23,6 +23,7 @@ import dev.ironwright.prover.validation.ModelSizes.SizedInstance;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +31,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// Converts between the checker's states and the learner's.
 final class StateTable {
@@ -42,9 +45,11 @@ final class StateTable {
     private final List<Sort> ghosts;
     private final boolean keepsCopies;
     private final boolean hasClocks;
+    private final boolean keepsOrder;
 
     StateTable(TransitionSystem system) {
         hasClocks = system.layout().clocks().isPresent();
+        keepsOrder = system.layout().network().ordered();
         system.messageClasses().forEach(it -> addSort(Sort.Kind.PACKET, it, false));
         system.layout()
                 .roles()
@@ -57,7 +62,13 @@ final class StateTable {
 
     private Sort addSort(Sort.Kind kind, Class<?> type, boolean isSingle) {
         sorts.add(
-                new Sort(sorts.size(), kind, type, isSingle, hasClocks && kind == Sort.Kind.HOST));
+                new Sort(
+                        sorts.size(),
+                        kind,
+                        type,
+                        isSingle,
+                        hasClocks && kind == Sort.Kind.HOST,
+                        keepsOrder && kind == Sort.Kind.PACKET));
         sortsByType.put(type, sorts.getLast());
         return sorts.getLast();
     }
@@ -76,6 +87,10 @@ final class StateTable {
 
     boolean keepsCopies() {
         return keepsCopies;
+    }
+
+    boolean keepsOrder() {
+        return keepsOrder;
     }
 
     boolean hasClocks() {
@@ -148,21 +163,22 @@ final class StateTable {
     GlobalState decode(State state) {
         var clocks = new LinkedHashMap<HostId, Clock>();
         var hosts = new ArrayList<At<?>>();
-        var packets = new ArrayList<Packet<?>>();
+        var packets = new ArrayList<Datum>();
         for (var sort : sorts) {
             for (var member : state.membersOf(sort)) {
                 if (member.object() instanceof At<?> host) {
                     hosts.add(host);
                     clocks.put(host.id(), new Clock(tickOf(member)));
-                } else if (member.object() instanceof Packet<?> packet) {
-                    packets.add(packet);
+                } else if (member.object() instanceof Packet<?>) {
+                    packets.add(member);
                 }
             }
         }
+        packets.sort(Comparator.comparingInt(this::positionOf));
         Function<Sort, Object> variables = it -> state.membersOf(it)[0].object();
         return new GlobalState(
                 hosts,
-                packets,
+                Values.<Datum, Packet<?>>map(packets, it -> (Packet<?>) it.object()),
                 shared.map(variables),
                 Ghosts.of(Values.map(ghosts, it -> (Ghost<?>) variables.apply(it)))
                         .map(Object.class::cast),
@@ -191,7 +207,59 @@ final class StateTable {
         return sortOf(messageOf(packet).object().getClass());
     }
 
+    /// Returns the number of packets that must be delivered before this one.
+    int positionOf(Datum packet) {
+        return keepsOrder ? (int) packet.part(Sort.POSITION_PART).number() : 0;
+    }
+
+    Datum withoutPosition(Datum packet) {
+        return keepsOrder ? data.withoutPosition(packet) : packet;
+    }
+
+    /// Changes the list of the packets in one channel of an ordered network.
+    void changeChannel(
+            Datum[][] members, Datum source, Datum destination, Consumer<List<Datum>> change) {
+        Predicate<Datum> isInChannel =
+                it -> sourceOf(it).equals(source) && destinationOf(it).equals(destination);
+        var channel = new ArrayList<Datum>();
+        for (var sort : sorts) {
+            if (sort.isPacket() && Arrays.stream(members[sort.index()]).anyMatch(isInChannel)) {
+                Arrays.stream(members[sort.index()]).filter(isInChannel).forEach(channel::add);
+                members[sort.index()] =
+                        Arrays.stream(members[sort.index()])
+                                .filter(isInChannel.negate())
+                                .toArray(Datum[]::new);
+            }
+        }
+        channel.sort(Comparator.comparingInt(this::positionOf));
+        change.accept(channel);
+        var classes = data.of(Values.map(channel, it -> messageOf(it).object().getClass()));
+        for (int i = 0; i < channel.size(); i++) {
+            add(members, data.withPosition(channel.get(i), i, classes));
+        }
+    }
+
     void send(Datum[][] members, Datum packet) {
+        if (keepsOrder) {
+            changeChannel(members, sourceOf(packet), destinationOf(packet), it -> it.add(packet));
+        } else {
+            add(members, packet);
+        }
+    }
+
+    void duplicate(Datum[][] members, Datum packet) {
+        if (keepsOrder) {
+            changeChannel(
+                    members,
+                    sourceOf(packet),
+                    destinationOf(packet),
+                    it -> it.add(positionOf(packet), packet));
+        } else {
+            add(members, packet);
+        }
+    }
+
+    private void add(Datum[][] members, Datum packet) {
         int sort = sortOfPacket(packet).index();
         if (keepsCopies || !Arrays.asList(members[sort]).contains(packet)) {
             members[sort] = Arrays.copyOf(members[sort], members[sort].length + 1);
@@ -200,6 +268,11 @@ final class StateTable {
     }
 
     void remove(Datum[][] members, Datum packet) {
+        if (keepsOrder) {
+            changeChannel(
+                    members, sourceOf(packet), destinationOf(packet), it -> it.remove(packet));
+            return;
+        }
         int sort = sortOfPacket(packet).index();
         var rest = Lists.newArrayList(members[sort]);
         rest.remove(packet);

@@ -15,6 +15,7 @@ import dev.ironwright.invariants.induction.learner.State;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.Ghosts;
+import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.ReadHosts;
 import dev.ironwright.protocols.ReadInbox;
@@ -41,6 +42,7 @@ final class StepSampler {
     /// Half of the deliveries take one of so many latest packets, so that a protocol advances.
     private static final int RECENT_PACKETS = 4;
 
+    private static final int STEPS_PER_LOSS = 5;
     private static final int MAX_CACHED_INPUTS = 1 << 19;
 
     /// A call of the model takes about as long as this many attempts that the cache answers.
@@ -57,6 +59,7 @@ final class StepSampler {
 
     private final StateTable table;
     private final SplittableRandom random;
+    private final RandomResets resets;
     private final Set<Sort> countedMessages = new HashSet<>();
     private final Set<Sort> broadcastMessages = new HashSet<>();
     private int evaluationCount;
@@ -64,6 +67,7 @@ final class StepSampler {
     StepSampler(StateTable table, SplittableRandom random) {
         this.table = table;
         this.random = random;
+        resets = new RandomResets(table, random);
     }
 
     /// Returns the packets whose senders some host has collected.
@@ -127,16 +131,29 @@ final class StepSampler {
                 var next = crashes.choices().isPresent() ? any(outcomes) : outcomes.getFirst();
                 StateTable.replace(
                         members, role, host.id().index(), table.withState(crashing, next));
+                if (resets.areEnabled()) {
+                    resets.crash(state, members, idOf(crashing));
+                }
             }
+        } else if (setup.network() == Network.CONNECTIONS) {
+            return resets.areEnabled() ? resets.reset(state) : state;
         } else if (sort.isPacket() && table.keepsCopies() && state.membersOf(sort).length > 0) {
             var packet = any(Arrays.asList(state.membersOf(sort)));
             if (faults.duplicates() > 0 && random.nextBoolean()) {
-                table.send(members, packet);
+                table.duplicate(members, packet);
             } else if (setup.network().loses() || faults.drops() + faults.partitions() > 0) {
                 table.remove(members, packet);
             }
         }
         return state.then(members);
+    }
+
+    /// Now and then loses or discards a packet after a reset. Such steps need no fault, and a
+    /// channel can be blocked without them.
+    Optional<State> afterReset(State state) {
+        return resets.areEnabled() && random.nextInt(STEPS_PER_LOSS) == 0
+                ? Optional.of(resets.lose(state)).filter(it -> !it.equals(state))
+                : Optional.empty();
     }
 
     /// Attempts an action on a random host. Returns empty if there is no such host or packet, if
@@ -148,13 +165,14 @@ final class StepSampler {
         }
         int index = random.nextInt(hosts.length);
         var read = new ArrayList<Datum>(3);
+        Datum packet = null;
         if (action.bound.action() instanceof Receive) {
-            var packet = choosePacket(state, action, delays).orElse(null);
+            packet = choosePacket(state, action, delays).orElse(null);
             if (packet == null) {
                 return Optional.empty();
             }
             index = (int) destinationOf(packet).number();
-            read.add(packet);
+            read.add(table.withoutPosition(packet));
         } else {
             addVisibleMembers(state, action, hosts[index], read);
         }
@@ -171,7 +189,7 @@ final class StepSampler {
         if (effect.sent.size() > 1 && hosts.length > 1) {
             delays.noteBroadcast(index);
         }
-        return Optional.of(apply(state, action, index, read.getFirst(), effect));
+        return Optional.of(apply(state, action, index, Optional.ofNullable(packet), effect));
     }
 
     /// Returns a packet for a host of the action's role, unless the delays hold it back.
@@ -180,7 +198,12 @@ final class StepSampler {
             return Optional.empty();
         }
         var sort = any(action.inputs);
-        var packets = state.membersOf(sort);
+        var packets =
+                table.keepsOrder()
+                        ? Arrays.stream(state.membersOf(sort))
+                                .filter(it -> table.positionOf(it) == 0)
+                                .toArray(Datum[]::new)
+                        : state.membersOf(sort);
         if (packets.length == 0) {
             return Optional.empty();
         }
@@ -295,12 +318,13 @@ final class StepSampler {
         return false;
     }
 
-    private State apply(State state, CachedAction action, int index, Datum input, Effect effect) {
+    private State apply(
+            State state, CachedAction action, int index, Optional<Datum> received, Effect effect) {
         var members = state.copyMembers();
-        boolean receives = action.bound.action() instanceof Receive;
+
         StateTable.replace(members, action.role, index, effect.host);
-        if (receives && table.keepsCopies()) {
-            table.remove(members, input);
+        if (received.isPresent() && table.keepsCopies()) {
+            table.remove(members, received.get());
         }
         effect.sent.forEach(it -> table.send(members, it));
         effect.shared.ifPresent(

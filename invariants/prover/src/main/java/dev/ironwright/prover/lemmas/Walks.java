@@ -152,6 +152,10 @@ final class Walks {
 
     private State attempt(State state, List<ActionGroup> actions, int choice, Delays delays) {
         try {
+            var afterLoss = steps.afterReset(state);
+            if (afterLoss.isPresent()) {
+                return afterLoss.get();
+            }
             if (choice == actions.size()) {
                 boolean isTick = table.hasClocks() && random.nextInt(1 + TICKS_PER_FAULT) > 0;
                 return isTick ? ticks.advance(state) : steps.fault(state);

@@ -31,6 +31,7 @@ final class FaultsMethods {
             case "crashesOneOf/3" -> withCrashes(faults, call, call.argument(2));
             case "drops/1" -> faults.withDrops(isPositive(call.integer(0)));
             case "duplicates/1" -> faults.withDuplicates(isPositive(call.integer(0)));
+            case "resets/1" -> faults.withResets(isPositive(call.integer(0)));
             default -> throw call.unsupported();
         };
     }

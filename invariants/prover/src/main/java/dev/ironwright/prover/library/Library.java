@@ -3,6 +3,7 @@ package dev.ironwright.prover.library;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.Clock;
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Outcome;
@@ -52,6 +53,7 @@ public final class Library {
                     At.class,
                     Outcome.Send.class,
                     Change.class,
+                    ConnectionReset.class,
                     Clock.class,
                     // The operations that a History records.
                     Counter.Increment.class,

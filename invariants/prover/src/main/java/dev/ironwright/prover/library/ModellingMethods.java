@@ -4,12 +4,14 @@ import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Inbox;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packets;
+import dev.ironwright.protocols.Queued;
 import dev.ironwright.protocols.Specified;
 import dev.ironwright.prover.logic.Term;
 import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.value.Choices;
 import dev.ironwright.prover.value.Failures;
 import dev.ironwright.prover.value.OpaqueTypes;
+import dev.ironwright.prover.value.QueuedPacket;
 import dev.ironwright.prover.value.Role;
 import dev.ironwright.prover.value.SymbolicCollection;
 import dev.ironwright.prover.value.SymbolicMap;
@@ -99,6 +101,9 @@ public final class ModellingMethods {
                 || receiver.type() == Inbox.class) {
             return callOnCollection(receiver.elements(), call);
         }
+        if (receiver.type() == Queued.class) {
+            return callOnQueued(receiver, call);
+        }
         return switch (call.qualifiedSignature()) {
             case "Action.to/1" -> Outcomes.moveTo(call.argument(0));
             case "Action.skip/1" -> Marker.SKIP;
@@ -114,14 +119,7 @@ public final class ModellingMethods {
                             SymbolicCollection.of(
                                     new Composite(Outcome.Send.class, call.arguments())));
             case "Move.broadcast/2" ->
-                    Outcomes.alsoSending(
-                            receiver,
-                            call.collection(0)
-                                    .map(destination ->
-                                            Value.composite(
-                                                    Outcome.Send.class,
-                                                    destination,
-                                                    call.argument(1))));
+                    Outcomes.alsoSending(receiver, sendsOf(call.collection(0), call.argument(1)));
             case "Move.sendAll/1" -> Outcomes.alsoSending(receiver, call.collection(0));
             case "Move.write/1" ->
                     Value.composite(
@@ -152,6 +150,25 @@ public final class ModellingMethods {
                     Value.of(NumberMethods.compareHostIds(receiver, call.argument(0)));
             default -> throw call.unsupported();
         };
+    }
+
+    private static SymbolicCollection sendsOf(SymbolicCollection destinations, Value message) {
+        return destinations.map(it -> Value.composite(Outcome.Send.class, it, message));
+    }
+
+    private static Value callOnQueued(Composite receiver, LibraryCall call) {
+        return switch (call.signature()) {
+            case "precedes/1" -> Value.of(QueuedPacket.precedes(receiver, call.argument(0)));
+            case "ahead/1" -> ofType(receiver.field(QueuedPacket.AHEAD_FIELD), call.argument(0));
+            case "behind/1" -> ofType(receiver.field(QueuedPacket.BEHIND_FIELD), call.argument(0));
+            case "between/2" ->
+                    ofType(QueuedPacket.between(receiver, call.argument(0)), call.argument(1));
+            default -> throw call.unsupported();
+        };
+    }
+
+    private static Value ofType(Value messages, Value type) {
+        return messages.elements().filter(it -> isInstance(it, type.payloadAs(Class.class)));
     }
 
     private static Value callOnCollection(SymbolicCollection elements, LibraryCall call) {

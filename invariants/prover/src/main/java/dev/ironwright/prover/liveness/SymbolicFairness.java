@@ -8,7 +8,6 @@ import static dev.ironwright.prover.logic.Terms.truth;
 
 import dev.ironwright.protocols.FairOnly;
 import dev.ironwright.protocols.Message;
-import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ActionType;
@@ -18,6 +17,7 @@ import dev.ironwright.prover.library.Outcomes.Certainty;
 import dev.ironwright.prover.logic.Term;
 import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.system.Cases;
+import dev.ironwright.prover.system.ConnectionSteps;
 import dev.ironwright.prover.system.EnvironmentSteps;
 import dev.ironwright.prover.system.SymbolicDomains.Readings;
 import dev.ironwright.prover.system.SymbolicState;
@@ -81,6 +81,11 @@ public final class SymbolicFairness {
 
     public SymbolicFairness(TransitionSystem system) {
         this(system, system.settings(), List.of());
+        if (new ConnectionSteps(system).canBreak()) {
+            throw new UnsupportedConstructException(
+                    "a liveness proof on connections that a crash or a reset can break",
+                    "Check the liveness claims, and prove the others with --property.");
+        }
     }
 
     private SymbolicFairness(
@@ -142,7 +147,7 @@ public final class SymbolicFairness {
                             receivers, it -> it.message().orElseThrow().isAssignableFrom(message));
             fairSteps.add(new FairStep(call, FairStep.Kind.PACKET, true, actions, message));
         }
-        if (layout.network() == Network.ORDERED) {
+        if (layout.network().ordered() && !layout.network().loses()) {
             fairSteps.add(
                     new FairStep(call, FairStep.Kind.CHANNEL, true, receivers, Message.class));
         }

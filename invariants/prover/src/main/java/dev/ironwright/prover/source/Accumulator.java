@@ -108,7 +108,7 @@ record Accumulator(Element variable, Updates.Operation operation, Value initialV
             case SEND ->
                     Outcomes.alsoSending(
                             initialValue,
-                            elements.flatMap(it -> contribution.apply(it).field(1).elements()));
+                            loop.flatMap(it -> contribution.apply(it).field(1).elements()));
             case DECLARE -> Settings.withLoop(initialValue, elements, contribution);
             case PUT -> putAll(elements, contribution, contribution);
             case MERGE -> {
@@ -199,7 +199,7 @@ record Accumulator(Element variable, Updates.Operation operation, Value initialV
             return initialElements.concat(elements.mapPartially(addedElements));
         }
         if (!size.isNumber() || size.value() == 0 || !elements.isOrdered()) {
-            return initialElements.concat(elements.flatMap(addedElements));
+            return initialElements.concat(loop.flatMap(addedElements));
         }
         UnaryOperator<Value> elementAt =
                 index ->

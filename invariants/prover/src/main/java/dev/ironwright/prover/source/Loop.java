@@ -9,6 +9,7 @@ import dev.ironwright.prover.value.UnsupportedConstructException;
 import dev.ironwright.prover.value.Value;
 
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 import javax.lang.model.element.Element;
 
@@ -44,6 +45,11 @@ record Loop(
                 elements,
                 order,
                 (bindings, element) -> bindings.with(variable, element));
+    }
+
+    /// Returns the results of the iterations, ranked in the order of their visits.
+    SymbolicCollection flatMap(Function<Value, SymbolicCollection> results) {
+        return (order == Order.DESCENDING ? elements.rankedBackwards() : elements).flatMap(results);
     }
 
     /// Returns the first visited element that satisfies a condition. There must be one.

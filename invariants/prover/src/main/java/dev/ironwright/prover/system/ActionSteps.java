@@ -150,7 +150,8 @@ record ActionSteps(
         var kind = hostActionInterface();
         var context = new Value.Internal(new Layout.HostContext(system.layout(), role, hostId));
         return inputsOf(declared, hostId)
-                .anyMatch(input -> {
+                .anyMatch(delivery -> {
+                    var input = SymbolicNetwork.packetOf(delivery);
                     var action = needsEveryReading() ? withWorstReadings(declared) : declared;
                     var outcome =
                             kind == HostAction.class
@@ -178,7 +179,7 @@ record ActionSteps(
                                                         hostState,
                                                         move.field(0)),
                                                 action,
-                                                received,
+                                                kind == Receive.class ? delivery : received,
                                                 move.field(1).elements());
                                 return condition.apply(
                                         new SymbolicStep(
@@ -234,7 +235,7 @@ record ActionSteps(
         if (type.message().isEmpty()) {
             return SymbolicCollection.of(state.shared());
         }
-        var packets = system.packetsTo(state, type.message().get(), hostId);
+        var packets = system.deliverable(state, type.message().get(), hostId);
         if (Receive.class.isAssignableFrom(type.record())) {
             return packets;
         }
@@ -273,8 +274,9 @@ record ActionSteps(
             Role role,
             Value change,
             Value action,
-            Value receivedPacket,
+            Value delivery,
             SymbolicCollection sends) {
+        var receivedPacket = SymbolicNetwork.packetOf(delivery);
         var hostId = change.field(0);
         var sentPackets = SymbolicNetwork.sentBy(hostId, sends);
         messageClasses.register(sentPackets);
@@ -285,7 +287,7 @@ record ActionSteps(
         var nextGhosts =
                 Maps.toMap(system.ghostClasses(), it -> ghostAfter(it, role, step, change));
         return moved.withGhosts(nextGhosts)
-                .withNetwork(state.network().after(receivedPacket, sentPackets));
+                .withNetwork(state.network().after(delivery, sentPackets));
     }
 
     private Value ghostAfter(Class<?> type, Role role, Value step, Value change) {

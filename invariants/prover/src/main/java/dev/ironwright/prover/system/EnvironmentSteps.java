@@ -2,6 +2,7 @@ package dev.ironwright.prover.system;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.protocols.Message;
+import dev.ironwright.protocols.Network;
 import dev.ironwright.prover.logic.Term;
 import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.value.Failures;
@@ -10,17 +11,17 @@ import dev.ironwright.prover.value.Role;
 import dev.ironwright.prover.value.SymbolicCollection;
 import dev.ironwright.prover.value.SymbolicFaults.RoleCrashes;
 import dev.ironwright.prover.value.Value;
-import dev.ironwright.prover.value.Value.Marker;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/// The steps of the environment: packet loss, packet duplication, crashes and clock ticks.
+/// The steps of the environment: packet loss, packet duplication, crashes, [ConnectionSteps] and
+/// clock ticks.
 ///
-/// A crashed host restarts at once, and a partition is only a reason to lose packets. Being down
-/// or cut off merely disables steps, so ignoring it adds executions. Restarts and changes of
+/// A crashed host restarts at once, and a partition is at most a reason to lose packets. Being
+/// down or cut off merely disables steps, so ignoring it adds executions. Restarts and changes of
 /// partitions are stuttering steps, because a translated claim reads only the clocks of the
 /// `Environment`.
 public final class EnvironmentSteps {
@@ -46,6 +47,7 @@ public final class EnvironmentSteps {
             case Step.Drop _ -> PACKET_LOSS;
             case Step.Duplicate _ -> PACKET_DUPLICATION;
             case Step.Crash(var host) -> crashStepName(host.role());
+            case Step.Reset _ -> ConnectionSteps.RESET;
             case Step.Tick _ -> TICK;
             case Step.Environmental _ -> STUTTERING;
         };
@@ -64,6 +66,7 @@ public final class EnvironmentSteps {
         }
         conditionsByFault.put("Packets may be dropped", faults.allowsDrops());
         conditionsByFault.put("Packets may be duplicated", faults.allowsDuplicates());
+        conditionsByFault.put("Connections may be reset", faults.allowsResets());
         conditionsByFault.put("The network may be partitioned", faults.allowsPartitions());
         return conditionsByFault.entrySet().stream()
                 .filter(fault -> !fault.getValue().isFalse())
@@ -79,29 +82,29 @@ public final class EnvironmentSteps {
         var network = system.layout().network();
         var faults = system.layout().faults();
         var stepsByName = new LinkedHashMap<String, Function<SymbolicState, SymbolicCollection>>();
+        var connections = new ConnectionSteps(system);
+        stepsByName.putAll(connections.steps());
+        boolean hasPacketFaults = network.consumes() && network != Network.CONNECTIONS;
         var allowsLoss =
                 Terms.or(
                         Terms.truth(network.loses()),
                         faults.allowsDrops(),
                         faults.allowsPartitions());
-        if (network.consumes() && !allowsLoss.isFalse()) {
+        if (hasPacketFaults && !allowsLoss.isFalse()) {
             stepsByName.put(
                     PACKET_LOSS,
                     state ->
                             packetsIf(allowsLoss, system, state)
-                                    .map(packet ->
-                                            transfer(state, packet, SymbolicCollection.EMPTY)));
+                                    .map(packet -> without(state, packet)));
         }
-        if (network.consumes() && !faults.allowsDuplicates().isFalse()) {
+        if (hasPacketFaults && !faults.allowsDuplicates().isFalse()) {
             stepsByName.put(
                     PACKET_DUPLICATION,
                     state ->
                             packetsIf(faults.allowsDuplicates(), system, state)
                                     .map(packet ->
-                                            transfer(
-                                                    state,
-                                                    Marker.UNDEFINED,
-                                                    SymbolicCollection.of(packet))));
+                                            state.withNetwork(state.network().withCopyOf(packet))
+                                                    .asValue()));
         }
         for (var role : system.layout().roles()) {
             if (!faults.allowsCrashesOf(role.stateClass()).isFalse()) {
@@ -109,7 +112,8 @@ public final class EnvironmentSteps {
                         crashStepName(Role.nameOf(role.stateClass())),
                         state ->
                                 faults.crashesOf(role.stateClass()).stream()
-                                        .map(crashes -> crashSuccessors(state, role, crashes))
+                                        .map(crashes ->
+                                                crashSuccessors(connections, state, role, crashes))
                                         .reduce(SymbolicCollection::concat)
                                         .orElseThrow());
             }
@@ -135,23 +139,28 @@ public final class EnvironmentSteps {
 
     private static SymbolicCollection packetsIf(
             Term condition, TransitionSystem system, SymbolicState state) {
-        return system.packets(state, Message.class).filter(_ -> condition);
+        var packets =
+                state.network().isOrdered()
+                        ? system.queued(state, Message.class)
+                        : system.packets(state, Message.class);
+        return packets.filter(_ -> condition);
     }
 
-    private static Value transfer(
-            SymbolicState state, Value removedPacket, SymbolicCollection addedPackets) {
-        return state.withNetwork(state.network().after(removedPacket, addedPackets)).asValue();
+    static Value without(SymbolicState state, Value packet) {
+        return state.withNetwork(state.network().after(packet, SymbolicCollection.EMPTY)).asValue();
     }
 
     private static SymbolicCollection crashSuccessors(
-            SymbolicState state, Role role, RoleCrashes crashes) {
+            ConnectionSteps connections, SymbolicState state, Role role, RoleCrashes crashes) {
         return state.hostsOf(role)
                 .filter(_ -> crashes.isAllowed())
                 .flatMap(host -> {
                     var newStates = crashes.statesAfterCrash().call(host.field(1)).elements();
                     Failures.failIf(newStates.isEmpty());
                     return newStates.map(newState ->
-                            state.withHostState(
+                            connections
+                                    .afterCrash(state, host.field(0))
+                                    .withHostState(
                                             role,
                                             Role.indexOf(host.field(0)),
                                             host.field(1),

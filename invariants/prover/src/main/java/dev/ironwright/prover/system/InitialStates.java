@@ -68,7 +68,10 @@ record InitialStates(Layout layout, MessageClasses messageClasses) {
 
     private Term anyMatch(
             BiFunction<Role, Term, Term> choices, Function<SymbolicState, Term> condition) {
-        var network = SymbolicNetwork.empty(layout.network().consumes());
+        var network =
+                layout.network().ordered()
+                        ? SymbolicNetwork.of(SymbolicQueues.EMPTY)
+                        : SymbolicNetwork.empty(layout.network().consumes());
         for (var role : layout.roles()) {
             var packets =
                     role.hosts()

@@ -1,5 +1,6 @@
 package dev.ironwright.prover.system;
 
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.prover.source.SourceIndex;
 import dev.ironwright.prover.value.SymbolicCollection;
@@ -41,7 +42,16 @@ final class MessageClasses {
                 .forEachSymbolicElement(packet -> add(SymbolicNetwork.messageClassOf(packet)));
     }
 
+    /// Adds the class of the packets that report a reset.
+    void registerMarkers() {
+        classes.add(ConnectionReset.class);
+    }
+
     private void add(Class<?> messageClass) {
+        if (messageClass == ConnectionReset.class) {
+            throw new UnsupportedConstructException(
+                    "a step that may send a ConnectionReset", "Send a message of your own.");
+        }
         if (!classes.add(messageClass)) {
             return;
         }

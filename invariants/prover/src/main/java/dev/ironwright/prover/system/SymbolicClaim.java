@@ -1,5 +1,6 @@
 package dev.ironwright.prover.system;
 
+import dev.ironwright.invariants.claims.UncachedClaimCheck;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Conjunction;
@@ -90,6 +91,7 @@ public final class SymbolicClaim implements Property {
                                 type.record(),
                                 () -> {
                                     claim.requireOneKind();
+                                    claim.requireSingleSteps();
                                     var state = system.arbitraryState("", Map.of());
                                     // The values in initial states and successors have other forms
                                     // than arbitrary ones.
@@ -131,6 +133,19 @@ public final class SymbolicClaim implements Property {
                         "holds")) {
             throw new UnsupportedConstructException(
                     "a conjunction that overrides holds", "State the condition in parts().");
+        }
+    }
+
+    /// A step of the checker can be several [ConnectionSteps], of which only the first changes
+    /// anything but the network.
+    private void requireSingleSteps() {
+        if (!isStateInvariant()
+                && UncachedClaimCheck.readsChannels(type)
+                && new ConnectionSteps(system).canBreak()) {
+            throw new UnsupportedConstructException(
+                    "a step invariant or a refinement that reads packets, on connections that can"
+                            + " break",
+                    "Record the packets that it needs in a ghost.");
         }
     }
 
@@ -366,6 +381,8 @@ public final class SymbolicClaim implements Property {
         return switch (component) {
             case Component.Hosts(var stateClass) -> after.hostsOf(layout.role(stateClass));
             case Component.Packets(var messageType) -> system.packets(after, messageType);
+            case Component.QueuedPackets(var messageType) ->
+                    system.queuedValues(after, messageType);
             case Component.AllHosts(var stateClass) ->
                     SymbolicCollection.of(
                             Value.composite(Hosts.class, after.hostsOf(layout.role(stateClass))));

@@ -7,6 +7,7 @@ import dev.ironwright.prover.value.Choices;
 import dev.ironwright.prover.value.Equality;
 import dev.ironwright.prover.value.Failures;
 import dev.ironwright.prover.value.Layout;
+import dev.ironwright.prover.value.QueuedPacket;
 import dev.ironwright.prover.value.Role;
 import dev.ironwright.prover.value.SymbolicCollection;
 import dev.ironwright.prover.value.UnknownCalls;
@@ -15,32 +16,43 @@ import dev.ironwright.prover.value.UnsupportedConstructException;
 import dev.ironwright.prover.value.Value;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/// The packets in a state. The duplicating network is a relation for each message class. The
-/// others count copies and forget their order, which only adds executions.
+/// The packets in a state. The duplicating network is a relation for each message class, and an
+/// unordered one counts copies. An ordered one has [SymbolicQueues], except in a liveness proof,
+/// which counts its copies too. Forgetting the order only adds executions.
 ///
 /// @param consumes whether delivery removes a packet
 /// @param packetsByClass the packets with one class of message, possibly with repetitions
-/// @param copies the number of copies of a packet, if delivery removes them
+/// @param copies the number of copies of a packet, if delivery removes them; with queues, it is
+///     exact only below 2
 public record SymbolicNetwork(
         boolean consumes,
         Function<Class<?>, SymbolicCollection> packetsByClass,
-        Function<Value, Term> copies) {
+        Function<Value, Term> copies,
+        Optional<SymbolicQueues> queues) {
     static final int SOURCE_FIELD = 0;
     static final int DESTINATION_FIELD = 1;
     static final int MESSAGE_FIELD = 2;
 
     static SymbolicNetwork empty(boolean consumes) {
-        return new SymbolicNetwork(consumes, _ -> SymbolicCollection.EMPTY, _ -> Terms.ZERO);
+        return new SymbolicNetwork(
+                consumes, _ -> SymbolicCollection.EMPTY, _ -> Terms.ZERO, Optional.empty());
+    }
+
+    static SymbolicNetwork of(SymbolicQueues queues) {
+        return new SymbolicNetwork(
+                true, queues::packetsOf, queues::copiesUpToTwo, Optional.of(queues));
     }
 
     static SymbolicNetwork arbitrary(boolean consumes, UnknownValues unknowns) {
         return new SymbolicNetwork(
                 consumes,
                 messageClass -> unknowns.packets(messageClass, consumes),
-                packet -> unknowns.copiesOf(messageClassOf(packet), packet));
+                packet -> unknowns.copiesOf(messageClassOf(packet), packet),
+                Optional.empty());
     }
 
     public static Class<?> messageClassOf(Value packet) {
@@ -118,10 +130,36 @@ public record SymbolicNetwork(
                 : UnknownCalls.termOf("size", int.class, packets, it -> ((Set<?>) it).size());
     }
 
+    public boolean isOrdered() {
+        return queues.isPresent();
+    }
+
+    /// Returns the packet of a [QueuedPacket], and any other value itself.
+    static Value packetOf(Value copy) {
+        return copy instanceof Value.Internal(QueuedPacket queued) ? queued.packet() : copy;
+    }
+
+    /// Returns the network in which a packet, or a [QueuedPacket], has one more copy.
+    SymbolicNetwork withCopyOf(Value original) {
+        return queues.map(it -> of(it.withCopyOf(QueuedPacket.of(original))))
+                .orElseGet(() -> after(Value.Marker.UNDEFINED, SymbolicCollection.of(original)));
+    }
+
+    /// Removes some packets from the queues.
+    SymbolicNetwork without(Function<QueuedPacket, Term> isRemoved) {
+        return of(queues.orElseThrow().without(isRemoved));
+    }
+
     /// Returns the network after a step.
     ///
-    /// @param removedPacket the packet that was received or lost, or undefined
+    /// @param removedPacket the packet that was received or lost, or undefined; with queues, it is
+    ///     a [QueuedPacket]
     SymbolicNetwork after(Value removedPacket, SymbolicCollection sentPackets) {
+        if (isOrdered() && removedPacket != Value.Marker.UNDEFINED) {
+            return without(QueuedPacket.of(removedPacket)::isAt)
+                    .after(Value.Marker.UNDEFINED, sentPackets);
+        }
+        // Only a formula that reads the order evaluates the ranks of the sent packets.
         return new SymbolicNetwork(
                 consumes,
                 messageClass ->
@@ -143,6 +181,7 @@ public record SymbolicNetwork(
                                 Terms.minus(
                                         copies.apply(packet),
                                         Terms.indicator(Equality.of(packet, removedPacket))),
-                                sentPackets.count(sentPacket -> Equality.of(packet, sentPacket))));
+                                sentPackets.count(sentPacket -> Equality.of(packet, sentPacket))),
+                queues.map(it -> it.withSent(sentPackets)));
     }
 }

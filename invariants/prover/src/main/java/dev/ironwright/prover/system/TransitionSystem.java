@@ -3,6 +3,7 @@ package dev.ironwright.prover.system;
 import com.google.common.collect.Maps;
 
 import dev.ironwright.invariants.internal.advice.Advice;
+import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ActionType;
@@ -16,6 +17,7 @@ import dev.ironwright.prover.system.SymbolicDomains.Readings;
 import dev.ironwright.prover.value.Equality;
 import dev.ironwright.prover.value.Failures;
 import dev.ironwright.prover.value.Layout;
+import dev.ironwright.prover.value.QueuedPacket;
 import dev.ironwright.prover.value.Rejections;
 import dev.ironwright.prover.value.Role;
 import dev.ironwright.prover.value.Settings;
@@ -51,6 +53,7 @@ public final class TransitionSystem {
     private final IdentityHashMap<SymbolicState, SymbolicStep> stepsBySuccessor =
             new IdentityHashMap<>();
     private final Map<String, Cases<SymbolicState>> arbitrarySteps = new HashMap<>();
+    private final boolean keepsOrder;
     private int unknownCount;
 
     TransitionSystem(
@@ -62,9 +65,11 @@ public final class TransitionSystem {
         domains = new SymbolicDomains(evaluator, bounds, layout, readings);
         messageClasses = new MessageClasses(evaluator.sources());
         initialStates = new InitialStates(layout, messageClasses);
+        keepsOrder = layout.network().ordered();
     }
 
-    private TransitionSystem(TransitionSystem base, SymbolicDomains domains) {
+    private TransitionSystem(TransitionSystem base, SymbolicDomains domains, boolean keepsOrder) {
+        this.keepsOrder = keepsOrder;
         this.domains = domains;
         evaluator = base.evaluator;
         model = base.model;
@@ -76,7 +81,16 @@ public final class TransitionSystem {
     /// Returns this system with other readings of its clocks.
     public TransitionSystem withReadings(Readings readings) {
         return new TransitionSystem(
-                this, new SymbolicDomains(evaluator, domains.bounds(), layout, readings));
+                this,
+                new SymbolicDomains(evaluator, domains.bounds(), layout, readings),
+                keepsOrder);
+    }
+
+    /// Returns this system with arbitrary states that forget the order of packets, so that any
+    /// packet can be delivered. The rules for liveness count copies, and reason about the head of a
+    /// channel themselves.
+    public TransitionSystem withoutOrder() {
+        return keepsOrder ? new TransitionSystem(this, domains, false) : this;
     }
 
     /// Returns an unknown number that may differ for all values of the variables in scope.
@@ -101,6 +115,9 @@ public final class TransitionSystem {
     /// Translates all steps, to find the classes of the messages that can be sent.
     void findMessageClasses() {
         var state = arbitraryState("", Map.of());
+        if (new ConnectionSteps(this).canBreak()) {
+            messageClasses.registerMarkers();
+        }
         anyInitialState(_ -> Terms.TRUE);
         messageClasses.findAll(() ->
                 stepNames().forEach(stepName -> anySuccessor(state, stepName, _ -> Terms.TRUE)));
@@ -203,7 +220,9 @@ public final class TransitionSystem {
                 (role, index) -> reader.apply(role.stateClass(), List.of(index)),
                 sharedClass().map(type -> reader.apply(type, List.of())).orElse(Marker.UNDEFINED),
                 Maps.toMap(ghostClasses(), type -> reader.apply(type, List.of())),
-                SymbolicNetwork.arbitrary(layout.network().consumes(), unknowns),
+                keepsOrder
+                        ? SymbolicNetwork.of(new SymbolicQueues(unknowns::queuedPackets, 0))
+                        : SymbolicNetwork.arbitrary(layout.network().consumes(), unknowns),
                 layout.clocks().isPresent()
                         ? SymbolicClocks.arbitrary(prefix)
                         : SymbolicClocks.ZERO);
@@ -221,7 +240,13 @@ public final class TransitionSystem {
 
     /// Returns the condition that a state is initial, without unknown choices.
     public Term isInitial(SymbolicState state) {
-        return initialStates.anyMatchLike(state, initial -> areEqual(initial, state));
+        return isInitial(state, _ -> Terms.TRUE);
+    }
+
+    /// Like the other overload, with a further condition on the initial state that equals it.
+    public Term isInitial(SymbolicState state, Function<SymbolicState, Term> condition) {
+        return initialStates.anyMatchLike(
+                state, it -> Terms.and(areEqual(it, state), condition.apply(it)));
     }
 
     Value initialHostState(Role role, Term index) {
@@ -238,6 +263,35 @@ public final class TransitionSystem {
         return packets(state, messageType)
                 .filter(packet ->
                         Equality.of(packet.field(SymbolicNetwork.DESTINATION_FIELD), hostId));
+    }
+
+    /// Returns the [QueuedPacket]s whose messages have a type. The state must keep their order.
+    public SymbolicCollection queued(SymbolicState state, Class<?> messageType) {
+        return state.network()
+                .queues()
+                .orElseThrow()
+                .queued(Values.filter(messageClasses(), messageType::isAssignableFrom));
+    }
+
+    /// Returns the values of a claim's `Queued` component.
+    public SymbolicCollection queuedValues(SymbolicState state, Class<?> messageType) {
+        var network = queued(state, Message.class);
+        return queued(state, messageType).map(it -> QueuedPacket.of(it).asQueued(network));
+    }
+
+    /// Returns the packets that can be delivered to a host next, as [QueuedPacket]s if the state
+    /// keeps their order.
+    SymbolicCollection deliverable(SymbolicState state, Class<?> messageType, Value hostId) {
+        if (!state.network().isOrdered()) {
+            return packetsTo(state, messageType, hostId);
+        }
+        var network = queued(state, Message.class);
+        return queued(state, messageType)
+                .filter(it -> Equality.of(QueuedPacket.of(it).destination(), hostId))
+                .filter(head ->
+                        Terms.not(
+                                network.anyMatch(it ->
+                                        QueuedPacket.of(it).precedes(QueuedPacket.of(head)))));
     }
 
     /// Returns the names of the actions, and of the steps of the environment.
@@ -343,7 +397,8 @@ public final class TransitionSystem {
         return evaluator.sources().locatedAt(type.record(), () -> steps.anyMatch(condition));
     }
 
-    /// Returns the condition that two states are equal, except for the order of packets.
+    /// Returns the condition that two states are equal, except for the order and the copies of
+    /// packets in queues.
     public Term areEqual(SymbolicState first, SymbolicState second) {
         var conditions = new ArrayList<Term>();
         layout.roles()
@@ -363,7 +418,7 @@ public final class TransitionSystem {
                     Equality.of(
                             first.network().packetsOf(messageClass).toSet(),
                             secondPackets.toSet()));
-            if (layout.network().consumes()) {
+            if (layout.network().consumes() && !second.network().isOrdered()) {
                 conditions.add(
                         secondPackets.allMatch(packet ->
                                 Terms.equal(

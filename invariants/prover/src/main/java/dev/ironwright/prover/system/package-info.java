@@ -5,7 +5,7 @@
 /// step does not change stay the same terms.
 ///
 /// The system may have more executions than the model, but never fewer: it ignores
-/// constraints, capacities and the order of packets. A `Property` is false wherever evaluating
+/// constraints and capacities. A `Property` is false wherever evaluating
 /// it throws. A `GuessedInvariant` comes from samples, and counts only once it is proved.
 @NullMarked
 package dev.ironwright.prover.system;

@@ -138,7 +138,11 @@ public record CounterexampleReader(
         return sizeOf(solution)
                 .flatMap(size -> {
                     try {
-                        var sampler = new StateSampler(instanceOf(size, solution), 0, 0);
+                        var sampler =
+                                new StateSampler(
+                                        StateSampler.withoutOrder(instanceOf(size, solution)),
+                                        0,
+                                        0);
                         var start = sampler.normalize(stateOf(solution));
                         var down =
                                 Values.filter(
@@ -234,17 +238,10 @@ public record CounterexampleReader(
         for (var role : model.system().layout().roles()) {
             hosts.addAll(decoder.map(state.hostsOf(role), host -> (At<?>) decoder.decode(host)));
         }
-        var packets = new ArrayList<Packet<?>>();
-        for (var messageClass : model.system().messageClasses()) {
-            Function<Value, List<Packet<?>>> copies =
-                    packet ->
-                            Collections.nCopies(
-                                    Ints.checkedCast(solution.evaluate(state.copiesOf(packet))),
-                                    (Packet<?>) decoder.decode(packet));
-            decoder.map(state.packetsOf(messageClass), copies).stream()
-                    .distinct()
-                    .forEach(packets::addAll);
-        }
+        var packets =
+                state.network().isOrdered()
+                        ? QueueContents.packetsIn(model.system(), state, decoder)
+                        : packetsOf(decoder);
         Function<Value, Optional<Object>> variables =
                 value ->
                         value == Value.Marker.UNDEFINED
@@ -260,6 +257,23 @@ public record CounterexampleReader(
                                         .toList())
                         .map(Object.class::cast),
                 model.system().layout().clocks().map(_ -> environmentWith(clocksOf(solution))));
+    }
+
+    private List<Packet<?>> packetsOf(ValueDecoder decoder) {
+        var packets = new ArrayList<Packet<?>>();
+        for (var messageClass : model.system().messageClasses()) {
+            Function<Value, List<Packet<?>>> copies =
+                    packet ->
+                            Collections.nCopies(
+                                    Ints.checkedCast(
+                                            decoder.interpretation()
+                                                    .evaluate(state.copiesOf(packet))),
+                                    (Packet<?>) decoder.decode(packet));
+            decoder.map(state.packetsOf(messageClass), copies).stream()
+                    .distinct()
+                    .forEach(packets::addAll);
+        }
+        return packets;
     }
 
     /// Returns an environment that has only the part which a proof reads.

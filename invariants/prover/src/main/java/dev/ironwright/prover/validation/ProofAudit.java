@@ -31,6 +31,8 @@ import java.util.stream.Stream;
 /// to the constants of the source. It keeps the states that satisfy the invariants, and takes a
 /// step. The proof assumes that opaque code does not throw, so the audit also notes an exception.
 ///
+/// On an ordered network, every other state instead has a channel with a small change.
+///
 /// The constants include computed ones, such as `1 << 9`. If the model has opaque code, the
 /// audit also tries the lengths of strings and lists in the source, powers of two up to 2,048,
 /// and large values of all bounds at once. It is limited by work, so its result is repeatable.
@@ -45,6 +47,7 @@ public final class ProofAudit {
     private static final int WIDE_VALUES = 4;
 
     private static final int WALKS = 2;
+    private static final int WALKS_WITH_ORDER = 8;
     private static final int WALK_LENGTH = 12;
     private static final int MAX_TRIALS = 150;
     private static final int MAX_STEPS = 8;
@@ -208,19 +211,24 @@ public final class ProofAudit {
     }
 
     private Optional<String> refuteAt(SizedInstance size, OptionalLong threshold, long workLimit) {
-        long walkingWork = WALKS * WALK_LENGTH * size.branching();
+        boolean isOrdered = size.instance().setup().network().ordered();
+        int walkCount = isOrdered ? WALKS_WITH_ORDER : WALKS;
+        long walkingWork = (long) walkCount * WALK_LENGTH * size.branching();
         if (work + walkingWork > workLimit && !size.equals(sizes.base())) {
             return Optional.empty();
         }
         work += walkingWork;
 
         try {
-            var sampler = new StateSampler(size.instance(), WALKS, WALK_LENGTH);
+            var sampler = new StateSampler(size.instance(), walkCount, WALK_LENGTH);
             for (int i = 0; i < MAX_TRIALS && work < workLimit; i++) {
                 Translation.checkDeadline();
 
                 var state =
-                        numbers.changed(Samples.withFewPackets(sampler.mixedState()), threshold);
+                        isOrdered && i % 2 == 1
+                                ? Optional.of(Samples.withFewPackets(sampler.reorderedState()))
+                                : numbers.changed(
+                                        Samples.withFewPackets(sampler.mixedState()), threshold);
                 var step = state.flatMap(it -> breakingStep(sampler, size, it));
                 if (step.isPresent() && hasGuesses.test(size, state.get())) {
                     var bounds = size.description();
@@ -301,7 +309,8 @@ public final class ProofAudit {
         for (var component : claim.components()) {
             if (component instanceof Component.Hosts) {
                 tuples *= state.hosts().size();
-            } else if (component instanceof Component.Packets) {
+            } else if (component instanceof Component.Packets
+                    || component instanceof Component.QueuedPackets) {
                 tuples *= Math.max(1, state.network().size());
             }
         }

@@ -1,11 +1,13 @@
 package dev.ironwright.prover.validation;
 
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Iterables;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Records;
 import dev.ironwright.prover.logic.Interpretation;
@@ -88,6 +90,25 @@ record StateEncoder(Interpretation interpretation, Map<Object, Long> contentIds)
             interpretation
                     .tableOf(prefix + StatePaths.ofPackets(messageClass))
                     .merge(row, 1L, Long::sum);
+        }
+        if (system.layout().network().ordered()) {
+            encodeQueues(prefix, state.network());
+        }
+    }
+
+    /// The stamp of a packet is its position in its channel.
+    private void encodeQueues(String prefix, List<Packet<?>> packets) {
+        var lengths = HashMultiset.<List<Long>>create();
+        for (var packet : packets) {
+            var channel =
+                    Values.concat(
+                            rowOf(HostId.class, "", packet.source()),
+                            rowOf(HostId.class, "", packet.destination()));
+            var row = Values.append(channel, (long) lengths.add(channel, 1));
+            var messageClass = packet.message().getClass();
+            var path = prefix + StatePaths.queued(StatePaths.ofPackets(messageClass));
+            interpretation.tableOf(path).put(row, 1L);
+            encode(messageClass, StatePaths.field(path, "message"), row, packet.message());
         }
     }
 

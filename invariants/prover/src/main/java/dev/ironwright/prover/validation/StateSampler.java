@@ -52,7 +52,7 @@ import java.util.stream.Stream;
 /// Runs the compiled model at fixed bounds, through the explorer's own transition tables.
 ///
 /// The instance is relaxed as the translation relaxes it: it has no constraints, capacities or
-/// `where` conditions, and its network has no order. Partitions are replaced by drops, and every
+/// `where` conditions. Partitions are replaced by drops, and every
 /// step resets the environment, which restarts a crashed host and restores the fault budgets.
 final class StateSampler {
     private static final Set<Mistake.Kind> STEP_FAILURES =
@@ -100,7 +100,7 @@ final class StateSampler {
 
     /// Creates a sampler.
     ///
-    /// @param keepsEnvironment whether queues keep their order, faults last and spend their budgets,
+    /// @param keepsEnvironment whether faults last and spend their budgets,
     ///     and assumed step constraints apply
     StateSampler(
             Instance declaredInstance, boolean keepsEnvironment, int walkCount, int walkLength) {
@@ -125,12 +125,6 @@ final class StateSampler {
 
     private static Instance relax(Instance instance, boolean keepsEnvironment) {
         var setup = instance.setup();
-        var network =
-                switch (setup.network()) {
-                    case ORDERED -> Network.UNORDERED;
-                    case ORDERED_LOSSY, CONNECTIONS -> Network.UNORDERED_LOSSY;
-                    case UNORDERED, UNORDERED_LOSSY, UNORDERED_DUPLICATING -> setup.network();
-                };
         var assumptions =
                 Values.filter(
                         setup.assumptions(),
@@ -143,20 +137,43 @@ final class StateSampler {
                 new Setup(
                         Values.<Setup.Role<?>, Setup.Role<?>>map(
                                 setup.roles(), StateSampler::withFewInitialStates),
-                        keepsEnvironment ? setup.network() : network,
+                        setup.network(),
                         setup.shared(),
                         setup.ghost(),
                         List.of(),
                         keepsEnvironment
                                 ? assumptions
-                                : Values.map(assumptions, StateSampler::withoutPartitions));
+                                : Values.map(
+                                        assumptions, it -> withoutPartitions(it, setup.network())));
+        return withSetup(instance, relaxedSetup);
+    }
+
+    private static Instance withSetup(Instance instance, Setup setup) {
         return new Instance(
                 instance.model(),
                 instance.bounds(),
-                relaxedSetup,
+                setup,
                 instance.hosts(),
                 instance.actions(),
                 instance.domains());
+    }
+
+    /// Returns an instance whose network delivers packets in any order.
+    static Instance withoutOrder(Instance instance) {
+        var setup = instance.setup();
+        if (!setup.network().ordered()) {
+            return instance;
+        }
+        var network = setup.network().loses() ? Network.UNORDERED_LOSSY : Network.UNORDERED;
+        return withSetup(
+                instance,
+                new Setup(
+                        setup.roles(),
+                        network,
+                        setup.shared(),
+                        setup.ghost(),
+                        List.of(),
+                        setup.assumptions()));
     }
 
     /// Lets only the first hosts choose, because the number of initial states grows exponentially.
@@ -174,14 +191,17 @@ final class StateSampler {
                 });
     }
 
-    private static Assumption withoutPartitions(Assumption assumption) {
+    private static Assumption withoutPartitions(Assumption assumption, Network network) {
         return assumption instanceof Faults faults
                 ? new Faults(
-                        faults.crashes(),
-                        Math.max(faults.drops(), faults.partitions()),
-                        faults.duplicates(),
-                        0,
-                        faults.clocks())
+                                faults.crashes(),
+                                network == Network.CONNECTIONS
+                                        ? 0
+                                        : Math.max(faults.drops(), faults.partitions()),
+                                faults.duplicates(),
+                                0,
+                                faults.clocks())
+                        .resets(faults.resets())
                 : assumption;
     }
 
@@ -358,6 +378,24 @@ final class StateSampler {
                 source.get().shared(),
                 source.get().ghost(),
                 baseState.environment());
+    }
+
+    /// Returns a reached state in which a packet may be missing, repeated or at another position.
+    /// Lemmas about the order of packets are too tight to hold in a [#mixedState].
+    GlobalState reorderedState() {
+        var state = choose(reachedStates);
+        var packets = new ArrayList<>(state.network());
+        if (!packets.isEmpty()) {
+            var packet = choose(packets);
+            if (random.nextBoolean()) {
+                packets.remove(packet);
+            }
+            if (random.nextBoolean()) {
+                packets.add(random.nextInt(packets.size() + 1), packet);
+            }
+        }
+        return new GlobalState(
+                state.hosts(), packets, state.shared(), state.ghost(), state.environment());
     }
 
     /// Returns all transitions from a state, or empty if a step fails.

@@ -2,6 +2,8 @@ package dev.ironwright.prover.validation;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.claims.UncachedClaimCheck;
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.prover.logic.AggregateAxioms;
@@ -11,6 +13,7 @@ import dev.ironwright.prover.logic.SmtLib;
 import dev.ironwright.prover.logic.Term;
 import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.system.Cases;
+import dev.ironwright.prover.system.ConnectionSteps;
 import dev.ironwright.prover.system.SymbolicClaim;
 import dev.ironwright.prover.system.SymbolicModel;
 import dev.ironwright.prover.system.SymbolicState;
@@ -19,6 +22,7 @@ import dev.ironwright.prover.validation.Samples.SampledSize;
 import dev.ironwright.prover.validation.StateSampler.Transition;
 import dev.ironwright.prover.value.Chosen;
 import dev.ironwright.prover.value.Failures;
+import dev.ironwright.prover.value.Ranks;
 import dev.ironwright.prover.value.Role;
 import dev.ironwright.prover.value.Translation;
 import dev.ironwright.prover.value.UnsupportedConstructException;
@@ -48,15 +52,18 @@ public final class TranslationValidator {
     private final Samples samples;
     private final SymbolicState current;
     private final SymbolicState next;
+    private final ConnectionSteps connections;
     private final Aggregates aggregates = new Aggregates();
     private final Map<String, Formula> formulasByName = new LinkedHashMap<>();
     private final Map<String, Cases<SymbolicState>> successorsByStep = new HashMap<>();
+    private final Map<String, Term> channelFormulas = new HashMap<>();
     private int comparisonCount;
 
     /// A translated formula.
     ///
     /// @param isApproximate whether it ignores an order that Java observes
-    private record Formula(Term term, boolean isApproximate) {}
+    /// @param hasUnknownOrder whether it orders packets that are sent for the elements of a set
+    private record Formula(Term term, boolean isApproximate, boolean hasUnknownOrder) {}
 
     /// Creates a validator.
     ///
@@ -70,6 +77,7 @@ public final class TranslationValidator {
         this.claims = claims;
         this.samples = samples;
         system = model.system();
+        connections = new ConnectionSteps(system);
         current = system.arbitraryState("", rolesByPath);
         next = system.arbitraryState(Samples.SUCCESSOR_PREFIX, Map.of());
     }
@@ -87,6 +95,9 @@ public final class TranslationValidator {
                     i < (size.isLarge() ? LARGE_SAMPLE_COUNT : samples.shareOf(SMALL_SAMPLE_COUNT));
                     i++) {
                 var state = Samples.withFewPackets(i == 0 ? initialState : sampler.mixedState());
+                if (connections.canBreak()) {
+                    state = sampler.normalize(state); // The checker discards some markers at once.
+                }
                 var comparison = new Comparison(size, state, state);
                 try {
                     comparison.compareClaims();
@@ -122,13 +133,52 @@ public final class TranslationValidator {
         var formula = formulasByName.get(name);
         if (formula == null) {
             int approximationCount = Translation.approximationCount();
-            var term =
-                    aggregates.eliminate(
-                            Failures.attempt(translation).result(), formulasByName.size() % 2 == 0);
-            formula = new Formula(term, Translation.approximationCount() != approximationCount);
+            var term = Failures.attempt(translation).result();
+            formula =
+                    new Formula(
+                            aggregates.eliminate(term, formulasByName.size() % 2 == 0),
+                            Translation.approximationCount() != approximationCount,
+                            hasUnknownOrder(term));
             formulasByName.put(name, formula);
         }
         return formula;
+    }
+
+    private Term isNextInOrder(SymbolicState successor) {
+        return Terms.and(
+                system.areEqual(successor, next), QueueContents.areEqual(system, successor, next));
+    }
+
+    /// The checker discards these markers within other steps, so successors are compared without them.
+    private GlobalState withoutDiscardedMarkers(GlobalState state) {
+        var roles = Values.map(connections.discardingRoles(), it -> Role.nameOf(it.stateClass()));
+        var packets =
+                Values.filter(
+                        state.network(),
+                        it ->
+                                !(it.message() instanceof ConnectionReset
+                                        && roles.contains(it.destination().role())));
+        return new GlobalState(
+                state.hosts(), packets, state.shared(), state.ghost(), state.environment());
+    }
+
+    private boolean hasUnknownOrder(Term formula) {
+        return current.network().isOrdered()
+                && formula.anySubterm(it -> it.name().startsWith(Ranks.UNKNOWN_ORDER));
+    }
+
+    /// Translates a comparison of channels once. Its aggregates occur in no proof, so they get no
+    /// axioms.
+    private Term channelFormula(String name, Supplier<Term> translation) {
+        return channelFormulas.computeIfAbsent(
+                name,
+                _ -> {
+                    try {
+                        return Failures.ignored(translation);
+                    } catch (UnsupportedConstructException _) {
+                        return Terms.TRUE; // Then no formula of the proof has this order either.
+                    }
+                });
     }
 
     /// The comparisons for concrete values of the current and the next state.
@@ -153,6 +203,11 @@ public final class TranslationValidator {
         void compareInitialState() {
             requireTrue("the assumptions hold", () -> Terms.and(model.assumptions()));
             requireTrue("the state is initial", () -> system.isInitial(current));
+            compareChannels(
+                    "the initial channels are in order",
+                    () ->
+                            system.isInitial(
+                                    current, it -> QueueContents.areEqual(system, it, current)));
             for (var claim : claims) {
                 if (claim.type().is(Refinement.class)) {
                     compareClaim(
@@ -223,7 +278,10 @@ public final class TranslationValidator {
                         () -> successorsOf(stepName).anyMatch(_ -> Terms.TRUE));
                 if (!stepTransitions.isEmpty()) {
                     var transition = size.sampler().choose(stepTransitions);
-                    new Comparison(size, state, transition.successor().get())
+                    new Comparison(
+                                    size,
+                                    state,
+                                    withoutDiscardedMarkers(transition.successor().get()))
                             .compareTransition(transition);
                 }
                 if (!stepTransitions.isEmpty()
@@ -240,7 +298,17 @@ public final class TranslationValidator {
                     stepName + " leads to the next state",
                     () ->
                             successorsOf(stepName)
-                                    .anyMatch(successor -> system.areEqual(successor, next)));
+                                    .anyMatch(it ->
+                                            system.areEqual(
+                                                    connections.withoutDiscardedMarkers(it),
+                                                    next)));
+            compareChannels(
+                    stepName + " leads to the next channels",
+                    () ->
+                            successorsOf(stepName)
+                                    .anyMatch(it ->
+                                            isNextInOrder(
+                                                    connections.withoutDiscardedMarkers(it))));
             for (var claim : claims) {
                 if (!claim.isStateInvariant()) {
                     compareClaim(
@@ -252,8 +320,23 @@ public final class TranslationValidator {
             }
         }
 
+        private void compareChannels(String name, Supplier<Term> translation) {
+            if (current.network().isOrdered()) {
+                var formula = channelFormula(name, translation);
+                if (!evaluate(formula)
+                        && !hasUnknownOrder(formula)
+                        && !ChosenOrders.mayDifferFromJava(calls.interpretation())) {
+                    throw mismatch("\"" + name + "\"", true);
+                }
+            }
+        }
+
         private void compareObligation(
                 String stepName, List<Transition> transitions, SymbolicClaim claim) {
+            if (!connections.discardingRoles().isEmpty()
+                    && UncachedClaimCheck.readsChannels(claim.type())) {
+                return; // The claim may see a marker that the checker has already discarded.
+            }
             var violations =
                     transitions.stream()
                             .map(it -> it.traceFrom(state))
@@ -308,7 +391,9 @@ public final class TranslationValidator {
                                                                                     translation))
                                                             .term)
                                             == javaValue);
-            if (!isKnownImprecision && !ChosenOrders.mayDifferFromJava(calls.interpretation())) {
+            if (!isKnownImprecision
+                    && !formula.hasUnknownOrder
+                    && !ChosenOrders.mayDifferFromJava(calls.interpretation())) {
                 Translation.nullEscape()
                         .ifPresent(explanation -> {
                             throw explanation;

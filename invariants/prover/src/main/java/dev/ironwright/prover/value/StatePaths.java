@@ -21,6 +21,11 @@ public final class StatePaths {
         return messageClass.getSimpleName() + "!packet";
     }
 
+    /// Returns the name of the function for a path of packets, on a network that keeps their order.
+    public static String queued(String packetPath) {
+        return "queued!" + packetPath;
+    }
+
     public static String ofBound(String boundName) {
         return "bounds!" + boundName;
     }

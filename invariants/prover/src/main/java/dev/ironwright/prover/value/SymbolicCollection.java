@@ -6,6 +6,7 @@ import dev.ironwright.prover.logic.Terms;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -46,6 +47,7 @@ public final class SymbolicCollection implements Value {
     private final Query countQuery;
     private final @Nullable Function<Term, Value> elementAtIndex;
     private final @Nullable Selector selector;
+    private Ranks.@Nullable Query rankQuery;
 
     private SymbolicCollection(
             boolean isSet,
@@ -71,25 +73,26 @@ public final class SymbolicCollection implements Value {
     /// Returns the list of these elements.
     public static SymbolicCollection of(List<Value> elements) {
         return new SymbolicCollection(
-                false,
-                condition -> Terms.or(elements.stream().map(condition::test).toList()),
-                condition ->
-                        elements.stream()
-                                .map(condition::test)
-                                .map(Terms::indicator)
-                                .reduce(Terms.ZERO, Terms::plus),
-                index -> {
-                    Value element = Marker.UNDEFINED;
-                    for (int i = 0; i < elements.size(); i++) {
-                        element =
-                                Choices.merge(
-                                        Terms.equal(index, Term.number(i)),
-                                        elements.get(i),
-                                        element);
-                    }
-                    return elements.isEmpty() ? Failures.missingElement() : element;
-                },
-                (condition, rank) -> selectFrom(elements, condition, rank));
+                        false,
+                        condition -> Terms.or(elements.stream().map(condition::test).toList()),
+                        condition ->
+                                elements.stream()
+                                        .map(condition::test)
+                                        .map(Terms::indicator)
+                                        .reduce(Terms.ZERO, Terms::plus),
+                        index -> {
+                            Value element = Marker.UNDEFINED;
+                            for (int i = 0; i < elements.size(); i++) {
+                                element =
+                                        Choices.merge(
+                                                Terms.equal(index, Term.number(i)),
+                                                elements.get(i),
+                                                element);
+                            }
+                            return elements.isEmpty() ? Failures.missingElement() : element;
+                        },
+                        (condition, rank) -> selectFrom(elements, condition, rank))
+                .rankedBy(Ranks.of(elements));
     }
 
     private static Value selectFrom(List<Value> elements, Condition condition, Term rank) {
@@ -125,11 +128,12 @@ public final class SymbolicCollection implements Value {
                             () -> condition.test(Value.of(index)));
                 });
         return new SymbolicCollection(
-                false,
-                indexSet.matchQuery,
-                condition -> condition.equals(ALWAYS) ? length : indexSet.count(condition),
-                Value::of,
-                (condition, rank) -> Value.of(indexSet.nthInteger(condition, rank)));
+                        false,
+                        indexSet.matchQuery,
+                        condition -> condition.equals(ALWAYS) ? length : indexSet.count(condition),
+                        Value::of,
+                        (condition, rank) -> Value.of(indexSet.nthInteger(condition, rank)))
+                .rankedBy(Ranks.ofIntegers(indexSet));
     }
 
     /// Selects from these integers in ascending order. The least one needs no count.
@@ -166,31 +170,33 @@ public final class SymbolicCollection implements Value {
     public static SymbolicCollection merge(
             Term condition, SymbolicCollection first, SymbolicCollection second) {
         return new SymbolicCollection(
-                first.isSet,
-                test ->
-                        Terms.or(
-                                Failures.and(condition, () -> first.anyMatch(test)),
-                                Failures.and(Terms.not(condition), () -> second.anyMatch(test))),
-                test ->
-                        Choices.branch(
-                                        condition,
-                                        () -> Value.of(first.count(test)),
-                                        () -> Value.of(second.count(test)))
-                                .term(),
-                first.isIndexed() && second.isIndexed()
-                        ? index ->
+                        first.isSet,
+                        test ->
+                                Terms.or(
+                                        Failures.and(condition, () -> first.anyMatch(test)),
+                                        Failures.and(
+                                                Terms.not(condition), () -> second.anyMatch(test))),
+                        test ->
                                 Choices.branch(
-                                        condition,
-                                        () -> first.elementAt(index),
-                                        () -> second.elementAt(index))
-                        : null,
-                first.selector != null && second.selector != null
-                        ? (test, rank) ->
-                                Choices.branch(
-                                        condition,
-                                        () -> first.select(test, rank),
-                                        () -> second.select(test, rank))
-                        : null);
+                                                condition,
+                                                () -> Value.of(first.count(test)),
+                                                () -> Value.of(second.count(test)))
+                                        .term(),
+                        first.isIndexed() && second.isIndexed()
+                                ? index ->
+                                        Choices.branch(
+                                                condition,
+                                                () -> first.elementAt(index),
+                                                () -> second.elementAt(index))
+                                : null,
+                        first.selector != null && second.selector != null
+                                ? (test, rank) ->
+                                        Choices.branch(
+                                                condition,
+                                                () -> first.select(test, rank),
+                                                () -> second.select(test, rank))
+                                : null)
+                .rankedBy(Ranks.ofMerged(condition, first, second));
     }
 
     /// Returns the body of an aggregate over the elements.
@@ -220,6 +226,23 @@ public final class SymbolicCollection implements Value {
 
     public Term anyMatch(Condition condition) {
         return matchQuery.evaluate(condition);
+    }
+
+    /// Like [#anyMatch], for a condition that also reads the [Ranks rank] of an element.
+    public Term anyRanked(List<Term> prefix, BiFunction<List<Term>, Value, Term> condition) {
+        return (rankQuery == null ? Ranks.byDefault(this) : rankQuery).anyMatch(prefix, condition);
+    }
+
+    /// Returns the same elements for a loop that visits them backwards, which reverses their ranks.
+    public SymbolicCollection rankedBackwards() {
+        return unorderedListOf(matchQuery, countQuery).rankedBy(Ranks.reversed(this));
+    }
+
+    /// Completes a collection that has just been created.
+    private SymbolicCollection rankedBy(Ranks.Query query) {
+        assert rankQuery == null;
+        rankQuery = query;
+        return this;
     }
 
     public Term allMatch(Condition condition) {
@@ -299,6 +322,7 @@ public final class SymbolicCollection implements Value {
     public SymbolicCollection asList() {
         return isSet
                 ? new SymbolicCollection(false, matchQuery, countQuery, elementAtIndex, selector)
+                        .rankedBy(this::anyRanked)
                 : this;
     }
 
@@ -325,7 +349,8 @@ public final class SymbolicCollection implements Value {
 
     /// Returns another object with the same meaning.
     public SymbolicCollection copy() {
-        return new SymbolicCollection(isSet, matchQuery, countQuery, elementAtIndex, selector);
+        return new SymbolicCollection(isSet, matchQuery, countQuery, elementAtIndex, selector)
+                .rankedBy(this::anyRanked);
     }
 
     /// Returns the set of the elements, which must be distinct.
@@ -395,14 +420,15 @@ public final class SymbolicCollection implements Value {
                                 ? ALWAYS
                                 : element -> condition.test(function.apply(element));
         return new SymbolicCollection(
-                false,
-                condition -> anyMatch(element -> condition.test(function.apply(element))),
-                condition -> count(ofResult.apply(condition)),
-                isIndexed() ? index -> function.apply(elementAt(index)) : null,
-                selector == null
-                        ? null
-                        : (condition, rank) ->
-                                function.apply(select(ofResult.apply(condition), rank)));
+                        false,
+                        condition -> anyMatch(element -> condition.test(function.apply(element))),
+                        condition -> count(ofResult.apply(condition)),
+                        isIndexed() ? index -> function.apply(elementAt(index)) : null,
+                        selector == null
+                                ? null
+                                : (condition, rank) ->
+                                        function.apply(select(ofResult.apply(condition), rank)))
+                .rankedBy(Ranks.ofMapped(this, function));
     }
 
     public SymbolicCollection filter(Condition isRetained) {
@@ -412,20 +438,24 @@ public final class SymbolicCollection implements Value {
                                 Failures.and(
                                         isRetained.test(element), () -> condition.test(element));
         return new SymbolicCollection(
-                isSet,
-                condition -> anyMatch(restricted.apply(condition)),
-                condition -> count(restricted.apply(condition)),
-                null,
-                selector == null
-                        ? null
-                        : (condition, rank) -> select(restricted.apply(condition), rank));
+                        isSet,
+                        condition -> anyMatch(restricted.apply(condition)),
+                        condition -> count(restricted.apply(condition)),
+                        null,
+                        selector == null
+                                ? null
+                                : (condition, rank) -> select(restricted.apply(condition), rank))
+                .rankedBy(Ranks.ofFiltered(this, isRetained));
     }
 
     public SymbolicCollection flatMap(Function<Value, SymbolicCollection> function) {
         return unorderedListOf(
-                condition -> anyMatch(element -> function.apply(element).anyMatch(condition)),
-                condition ->
-                        Counting.sum(this, element -> function.apply(element).count(condition)));
+                        condition ->
+                                anyMatch(element -> function.apply(element).anyMatch(condition)),
+                        condition ->
+                                Counting.sum(
+                                        this, element -> function.apply(element).count(condition)))
+                .rankedBy(Ranks.ofFlattened(this, function));
     }
 
     /// Like [#flatMap], but keeps the order. Each result must be a list of at most one element.
@@ -437,25 +467,26 @@ public final class SymbolicCollection implements Value {
                             it -> Terms.less(Terms.ZERO, function.apply(it).count(condition));
                     return function.apply(select(hasMatch, rank)).elementAt(Terms.ZERO);
                 };
-        return selector == null ? results : results.orderedBy(order);
+        return selector == null ? results : results.orderedBy(order).rankedBy(results::anyRanked);
     }
 
     /// Returns the list of these elements, followed by those of `suffix`.
     public SymbolicCollection concat(SymbolicCollection suffix) {
         return new SymbolicCollection(
-                false,
-                condition -> Terms.or(anyMatch(condition), suffix.anyMatch(condition)),
-                condition -> Terms.plus(count(condition), suffix.count(condition)),
-                isIndexed() && suffix.isIndexed()
-                        ? index ->
-                                Choices.branch(
-                                        Terms.less(index, size()),
-                                        () -> elementAt(index),
-                                        () -> suffix.elementAt(Terms.minus(index, size())))
-                        : null,
-                selector != null && suffix.selector != null
-                        ? (condition, rank) -> selectWithSuffix(suffix, condition, rank)
-                        : null);
+                        false,
+                        condition -> Terms.or(anyMatch(condition), suffix.anyMatch(condition)),
+                        condition -> Terms.plus(count(condition), suffix.count(condition)),
+                        isIndexed() && suffix.isIndexed()
+                                ? index ->
+                                        Choices.branch(
+                                                Terms.less(index, size()),
+                                                () -> elementAt(index),
+                                                () -> suffix.elementAt(Terms.minus(index, size())))
+                                : null,
+                        selector != null && suffix.selector != null
+                                ? (condition, rank) -> selectWithSuffix(suffix, condition, rank)
+                                : null)
+                .rankedBy(Ranks.ofConcatenated(this, suffix));
     }
 
     private Value selectWithSuffix(SymbolicCollection suffix, Condition condition, Term rank) {

@@ -12,11 +12,16 @@ import java.util.List;
 /// @param allowsDrops the condition on the bounds under which packets may be dropped
 /// @param allowsDuplicates the condition under which packets may be duplicated
 /// @param allowsPartitions the condition under which the network may be partitioned
+/// @param allowsResets the condition under which any connection may be reset
 public record SymbolicFaults(
-        List<RoleCrashes> crashes, Term allowsDrops, Term allowsDuplicates, Term allowsPartitions) {
+        List<RoleCrashes> crashes,
+        Term allowsDrops,
+        Term allowsDuplicates,
+        Term allowsPartitions,
+        Term allowsResets) {
 
     public static final SymbolicFaults NONE =
-            new SymbolicFaults(List.of(), Terms.FALSE, Terms.FALSE, Terms.FALSE);
+            new SymbolicFaults(List.of(), Terms.FALSE, Terms.FALSE, Terms.FALSE, Terms.FALSE);
 
     /// The crashes of the hosts in one role.
     ///
@@ -30,19 +35,26 @@ public record SymbolicFaults(
                 Values.append(crashes, newCrashes),
                 allowsDrops,
                 allowsDuplicates,
-                allowsPartitions);
+                allowsPartitions,
+                allowsResets);
     }
 
     public SymbolicFaults withDrops(Term isAllowed) {
-        return new SymbolicFaults(crashes, isAllowed, allowsDuplicates, allowsPartitions);
+        return new SymbolicFaults(
+                crashes, isAllowed, allowsDuplicates, allowsPartitions, allowsResets);
     }
 
     public SymbolicFaults withDuplicates(Term isAllowed) {
-        return new SymbolicFaults(crashes, allowsDrops, isAllowed, allowsPartitions);
+        return new SymbolicFaults(crashes, allowsDrops, isAllowed, allowsPartitions, allowsResets);
     }
 
     public SymbolicFaults withPartitions(Term isAllowed) {
-        return new SymbolicFaults(crashes, allowsDrops, allowsDuplicates, isAllowed);
+        return new SymbolicFaults(crashes, allowsDrops, allowsDuplicates, isAllowed, allowsResets);
+    }
+
+    public SymbolicFaults withResets(Term isAllowed) {
+        return new SymbolicFaults(
+                crashes, allowsDrops, allowsDuplicates, allowsPartitions, isAllowed);
     }
 
     /// Returns the later faults, and those of this for which they have no budget.
@@ -64,7 +76,8 @@ public record SymbolicFaults(
                 Values.concat(remainingCrashes, laterFaults.crashes),
                 Terms.or(allowsDrops, laterFaults.allowsDrops),
                 Terms.or(allowsDuplicates, laterFaults.allowsDuplicates),
-                Terms.or(allowsPartitions, laterFaults.allowsPartitions));
+                Terms.or(allowsPartitions, laterFaults.allowsPartitions),
+                Terms.or(allowsResets, laterFaults.allowsResets));
     }
 
     /// Returns the declarations for one role. At most one of them applies for any bounds.

@@ -204,6 +204,46 @@ public final class UnknownValues {
                                 : packetTable(messageClass, false, row));
     }
 
+    /// Returns the [QueuedPacket]s with one class of message. A relation holds the source, the
+    /// destination and a stamp of each, and its message is a function of those. The class breaks a
+    /// tie between stamps, so every interpretation orders each channel, without any axiom.
+    public SymbolicCollection queuedPackets(Class<?> messageClass) {
+        var path = StatePaths.ofPackets(messageClass);
+        var queues = new UnknownValues(prefix + StatePaths.queued(""), rolesByPath, recordCheck);
+        var slots =
+                rowsOf(
+                        (scalars, collections) ->
+                                Value.composite(
+                                        Packet.class,
+                                        build(
+                                                HostId.class,
+                                                StatePaths.field(path, "source"),
+                                                scalars,
+                                                collections),
+                                        build(
+                                                HostId.class,
+                                                StatePaths.field(path, "destination"),
+                                                scalars,
+                                                collections),
+                                        Value.of(
+                                                scalars.at(
+                                                        StatePaths.field(path, "stamp"), false))),
+                        row -> queues.packetTable(messageClass, false, row));
+        var classId = Term.number(Translation.idOf(path));
+        return SymbolicCollection.setOf(condition ->
+                slots.anyMatch(slot -> {
+                    var message =
+                            queues.read(
+                                    messageClass,
+                                    StatePaths.field(path, "message"),
+                                    Equality.tupleOf(slot));
+                    var packet =
+                            Value.composite(Packet.class, slot.field(0), slot.field(1), message);
+                    var rank = List.of(Terms.ZERO, slot.field(2).term(), classId);
+                    return condition.test(new QueuedPacket(packet, rank).asElement());
+                }));
+    }
+
     private static Term zero(String path, boolean isBoolean) {
         return isBoolean ? Terms.FALSE : Terms.ZERO;
     }

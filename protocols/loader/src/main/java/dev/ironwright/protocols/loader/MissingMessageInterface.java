@@ -36,7 +36,7 @@ public record MissingMessageInterface(
     /// the bound, which could be another one in a generic type of the model.
     private static final Pattern MESSAGE_PARAMETER =
             Pattern.compile(
-                    "\\b(Receive|ReadInbox|Packets?|PacketCopies|Inbox|Conversation)\\s*<[^<;{]*\\z");
+                    "\\b(Receive|ReadInbox|Packets?|PacketCopies|Queued|Inbox|Conversation)\\s*<[^<;{]*\\z");
 
     private static final Pattern API_IMPORT =
             Pattern.compile("\\bimport\\s+dev\\.ironwright\\.protocols\\.(\\*|Message)\\s*;");

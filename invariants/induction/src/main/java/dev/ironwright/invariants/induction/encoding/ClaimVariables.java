@@ -120,6 +120,10 @@ final class ClaimVariables {
                     throw unsupportedClaimError(
                             "counts copies of packets",
                             "Use Packets<…>, or verify the claim " + Advice.WITH_SEARCH.text());
+            case Component.QueuedPackets _ ->
+                    throw unsupportedClaimError(
+                            "reads the order of packets",
+                            "Omit the claim, and verify it " + Advice.WITH_SEARCH.text());
             case Component.Changes _ ->
                     throw unsupportedClaimError(
                             "compares the states before and after a step",

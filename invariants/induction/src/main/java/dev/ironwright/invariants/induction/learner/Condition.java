@@ -26,6 +26,10 @@ public sealed interface Condition {
                     new Expression(Operation.IS_INSTANCE, type, BOOLEAN, List.of(), term), true);
         }
 
+        static Atom onMessages(Operation operation, Class<?> type, Expression... packets) {
+            return new Atom(new Expression(operation, type, BOOLEAN, List.of(), packets), true);
+        }
+
         static Atom equal(Expression a, Expression b) {
             return of(Operation.EQUALS, a, b);
         }

@@ -2,6 +2,7 @@ package dev.ironwright.invariants.induction.learner;
 
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Records;
 
 import java.util.ArrayList;
@@ -84,6 +85,22 @@ public final class DatumTable {
     public Datum withClock(Datum host, long tick) {
         var parts = List.of(host.part(0), host.part(1), number(tick));
         return composite(host.object(), new Structure(At.class, parts, List.of()));
+    }
+
+    /// Returns a packet with its position as further parts. It thus changes with its channel, and a
+    /// condition on its position depends on no other member of the state.
+    ///
+    /// @param channel the list of the classes of the messages in its channel
+    public Datum withPosition(Datum packet, int position, Datum channel) {
+        var parts =
+                List.of(packet.part(0), packet.part(1), packet.part(2), number(position), channel);
+        return composite(packet.object(), new Structure(Packet.class, parts, List.of()));
+    }
+
+    /// Returns a packet without its position.
+    public Datum withoutPosition(Datum packet) {
+        var parts = List.of(packet.part(0), packet.part(1), packet.part(2));
+        return composite(packet.object(), new Structure(Packet.class, parts, List.of()));
     }
 
     private Datum scalar(Object object) {

@@ -15,6 +15,14 @@ public record Lemma(List<Variable> variables, List<Condition> conditions, int co
         return Condition.exists(variables, Condition.all(conditions));
     }
 
+    /// Returns true if a condition reads the position of a variable in its channel.
+    public boolean readsPositionOf(Variable packet) {
+        return Condition.all(conditions).find(Atom.class).stream()
+                .anyMatch(it ->
+                        it.predicate().operation().readsOrder()
+                                && (it.predicate().slots() >> packet.slot() & 1) != 0);
+    }
+
     /// Returns true if the lemma traces a remembered value to its origin, or relates it to the
     /// packets of collected hosts. In a small state, such lemmas can lead step by step to the first
     /// ballot, but in general that needs an induction.

@@ -12,12 +12,14 @@ import dev.ironwright.protocols.In;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Packets;
+import dev.ironwright.protocols.Queued;
 import dev.ironwright.protocols.Values;
 
 import java.lang.reflect.Modifier;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Prints a lemma as a record, for the inside of the protocol's class.
 public final class LemmaSource {
@@ -31,12 +33,14 @@ public final class LemmaSource {
     private final Implication lemma;
     private final JavaSourceFormatter formatter;
     private final VariableNames names;
+    private final Predicate<Variable> isQueued;
     private final Set<String> components = new LinkedHashSet<>();
 
     public LemmaSource(Lemma lemma, JavaSourceFormatter formatter) {
         this.lemma = Implication.of(lemma);
         this.formatter = formatter;
         names = new VariableNames(this.lemma);
+        isQueued = lemma::readsPositionOf;
     }
 
     /// Chooses a name that is not taken, and adds it to the taken ones.
@@ -96,10 +100,11 @@ public final class LemmaSource {
 
     private void declare(Variable variable) {
         var sort = variable.sort();
+        Class<?> packetClass = isQueued.test(variable) ? Queued.class : Packet.class;
         var type =
                 sort.kind() == Sort.Kind.VARIABLES
                         ? formatter.typeName(sort.type())
-                        : generic(sort.isHost() ? At.class : Packet.class, sort);
+                        : generic(sort.isHost() ? At.class : packetClass, sort);
         components.add(
                 variable.domain().map(this::annotatedType).orElse(type) + " " + names.of(variable));
     }

@@ -53,7 +53,19 @@ public enum Operation {
             "Integer.compareUnsigned({1}.index() - {0}.index(), {2}.index() - {0}.index())"
                     + " [<|>=] 0",
             "{1} [precedes|does not precede] {2} on the ring from {0}",
-            "{1}[|Not]Between{0}And{2}");
+            "{1}[|Not]Between{0}And{2}"),
+    /// This and the following tests read the positions of packets. Their detail is a message class.
+    PRECEDES(
+            "[|!]{0}.precedes({1})", "{0} [precedes|does not precede] {1}", "{0}[|Not]Precedes{1}"),
+    NONE_AHEAD(
+            "[|!]{0}.ahead({}.class).isEmpty()",
+            "[no|some] {} is ahead of {0}", "[No|Some]{}Ahead"),
+    NONE_BEHIND(
+            "[|!]{0}.behind({}.class).isEmpty()",
+            "[no|some] {} is behind {0}", "[No|Some]{}Behind"),
+    NONE_BETWEEN(
+            "[|!]{0}.between({1}, {}.class).isEmpty()",
+            "[no|some] {} is between {0} and {1}", "[No|Some]{}Between");
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d?)}|\\[(.*?)\\|(.*?)]");
 
@@ -65,6 +77,11 @@ public enum Operation {
         this.java = java;
         this.inComment = inComment;
         this.inName = inName;
+    }
+
+    /// Returns true for a test of the positions of packets.
+    public boolean readsOrder() {
+        return compareTo(PRECEDES) >= 0;
     }
 
     boolean isInfixArithmetic() {

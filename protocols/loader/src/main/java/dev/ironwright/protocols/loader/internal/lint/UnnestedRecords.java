@@ -10,6 +10,7 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.PacketCopies;
 import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.Picture;
+import dev.ironwright.protocols.Queued;
 import dev.ironwright.protocols.SharedAction;
 import dev.ironwright.protocols.Specification;
 import dev.ironwright.protocols.loader.Sources;
@@ -46,6 +47,7 @@ record UnnestedRecords(List<Class<?>> includedTypes, List<Exclusion> exclusions)
                     Packet.class,
                     Packets.class,
                     PacketCopies.class,
+                    Queued.class,
                     Inbox.class,
                     Change.class);
 

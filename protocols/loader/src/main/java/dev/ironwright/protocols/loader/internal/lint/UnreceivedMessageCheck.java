@@ -83,6 +83,7 @@ final class UnreceivedMessageCheck {
                             case Component.Packets(var type) -> Stream.of(type);
                             case Component.AllPackets(var type) -> Stream.of(type);
                             case Component.AllCopies(var type) -> Stream.of(type);
+                            case Component.QueuedPackets(var type) -> Stream.of(type);
                             case Component.Inboxes(var type) -> Stream.of(type);
                             default -> Stream.empty();
                         });
