@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.conform;
 
+import dev.ironwright.protocols.ConnectionReset;
 import static dev.ironwright.invariants.conform.LoggedValueDecoder.asArray;
 import static dev.ironwright.invariants.conform.LoggedValueDecoder.asLong;
 import static dev.ironwright.invariants.conform.LoggedValueDecoder.asObject;
@@ -348,6 +349,7 @@ final class LogEntryDecoder {
     }
 
     private Class<?> receivedType(String name) {
+if (name.equals(ConnectionReset.class.getSimpleName()) && instance.receivesResets(host)) { return ConnectionReset.class; }
         return instance.model().actions().stream()
                 .flatMap(action -> action.message().stream())
                 .flatMap(type ->

@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.conform;
 
+import dev.ironwright.protocols.ConnectionReset;
+import dev.ironwright.protocols.Network;
 import com.google.common.collect.Sets;
 
 import dev.ironwright.invariants.conform.ConformanceResult.CheckCoverage;
@@ -186,7 +188,9 @@ final class ReplayedExecution {
         if (!logs.containsKey(packet.source())) {
             outsideInputs.addPacket(packet);
         }
-        if (delivery.lostCount() > 0
+        if (instance.setup().network() == Network.CONNECTIONS) {
+if (delivery.lostCount() > 0 || packet.message() instanceof ConnectionReset) { omissions.add("the number of connection resets"); }
+} else if (delivery.lostCount() > 0
                 && !instance.setup().network().loses()
                 && (instance.setup().faults().partitions() > 0
                         || instance.setup().handlesRetries())) {

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.conform;
 
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.invariants.conform.RecentSteps.ReplayedStep;
@@ -32,7 +33,7 @@ final class ReplayedSystemState {
         this.undoLog = undoLog;
         this.hostStates = new ArrayList<>(hostStates);
         var setup = modelInstance.setup();
-        network = new ReplayedNetwork(setup, maxPackets, undoLog);
+        network = new ReplayedNetwork(modelInstance, maxPackets, undoLog);
         environment =
                 setup.faults().happen()
                         ? Optional.of(Environment.initial(setup.faults(), modelInstance.hosts()))
@@ -74,7 +75,8 @@ final class ReplayedSystemState {
 
     void restart(Candidate.Restart restart) {
         undoLog.set(hostStates, restart.hostIndex(), restart.state());
-        restart.unreceived().forEach(network::restore);
+        // A reset is never in flight here, because it can be received at any time.
+restart.unreceived().stream().filter(it -> !(it.message() instanceof ConnectionReset)).forEach(network::restore);
     }
 
     /// Applies a step whose delivery has been prepared.

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.conform;
 
+import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Final;
 import dev.ironwright.protocols.Ghost;
@@ -66,7 +67,8 @@ final class UncheckableClaims {
         if (readsEnvironment && instance.setup().faults().clocks().isPresent()) {
             return Optional.of(SkipReason.CLOCKS);
         }
-        if (readsEnvironment || readsShared(claim)) {
+        if (instance.setup().network() == Network.CONNECTIONS && readsPackets(claim)) { return Optional.of(SkipReason.CONNECTIONS); }
+if (readsEnvironment || readsShared(claim)) {
             return Optional.of(SkipReason.FAULTS);
         }
         if (unloggedServerRoles.stream().anyMatch(it -> readsGhost(claim) || reads(claim, it))) {

@@ -67,6 +67,9 @@ final class HealthMonitor implements Transport.Listener {
         hostLoop.connected(peer);
     }
 
+@Override
+public void disconnected(HostName peer) { hostLoop.disconnected(peer); }
+
     @Override
     public void received(HostName sender, byte[] frame) {
         if (!health.receive(sender, frame)) {

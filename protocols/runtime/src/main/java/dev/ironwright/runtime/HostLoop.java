@@ -65,7 +65,10 @@ public final class HostLoop implements Transport.Listener, Closeable {
     /// Covers what a protocol and its session add to a request.
     private static final int REQUEST_HEADER_BYTES = 1 << 10;
 
-    private final DurableHost host;
+    /// Stands for the end of a connection in the queue of frames, so that it follows the last one.
+private static final byte[] END_OF_CONNECTION = new byte[0];
+
+private final DurableHost host;
     private final LoopOptions options;
     private final Journal journal;
     private final JournalWriter journalWriter;
@@ -150,7 +153,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
                 linksByPeer.put(peer.name, peerLinks.getLast());
             }
         }
-        backpressure = new Backpressure(peerLinks, toleratesLoss, counters, options.reports());
+        backpressure = new Backpressure(peerLinks, toleratesLoss || setup.code().resetsConnections(), counters, options.reports());
         serverFrameQueue =
                 new FrameQueue(
                         Integer.MAX_VALUE,
@@ -207,6 +210,14 @@ public final class HostLoop implements Transport.Listener, Closeable {
             peerLink.onConnected();
         }
     }
+
+@Override
+public void disconnected(HostName peer) {
+var peerLink = linksByPeer.get(peer);
+if (peerLink != null && host.setup().code().resetsConnections() && !serverFrameQueue.offer(peer, END_OF_CONNECTION)) {
+peerLink.onDisconnected();
+}
+}
 
     @Override
     public void received(HostName sender, byte[] frame) {
@@ -372,7 +383,9 @@ public final class HostLoop implements Transport.Listener, Closeable {
             deliveredCount += deliverServerFrame(true);
         }
         counters.add(Count.PEER_PACKETS, deliveredCount);
-        return deliveredCount > 0;
+boolean hasDelivered = deliveredCount > 0;
+for (var peerLink : peerLinks) { hasDelivered |= !isPaused() && peerLink.deliverDueReset(); }
+return hasDelivered;
     }
 
     /// Processes the next frame from a peer, and returns the number of messages delivered.
@@ -382,6 +395,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
         if (peerLink == null) {
             return 0;
         }
+if (frame.bytes() == END_OF_CONNECTION) { peerLink.onDisconnected(); return 0; }
         try {
             return peerLink.receive(
                     frame.bytes(),

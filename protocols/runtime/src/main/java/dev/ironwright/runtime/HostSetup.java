@@ -43,7 +43,7 @@ public record HostSetup(
     /// For internal use; this member is not public API.
     public Host start() {
         var host = code.start(self, hosts, parameters);
-        return code.expiresSessions() ? new SessionHost(code, hosts, parameters, host) : host;
+        return code.expiresSessions() ? new SessionHost(code, self, hosts, parameters, host) : host;
     }
 
     /// For internal use; this member is not public API.

@@ -430,7 +430,12 @@ public final class TcpTransport implements Transport, AutoCloseable {
 
         @Override
         public void onClosed(Connection connection, CloseReason reason, String detail) {
-            registry.unregister(connection);
+            var greeting = connection.peerGreeting();
+if (greeting != null && !isClient(greeting.sender()) && connection.equals(registry.findConnection(greeting.sender()))) {
+withRunner(hostRunner -> hostRunner.listener.disconnected(greeting.sender()));
+scheduleTurn();
+}
+registry.unregister(connection);
             translations.remove(connection);
             datagrams.ifPresent(udpTransport -> udpTransport.removeRoute(connection));
             endpoint.countClose(reason);

@@ -42,7 +42,11 @@ public interface Transport {
         /// are delivered afterwards. Client connections need not be reported.
         void connected(HostName peer);
 
-        /// Handles a frame whose source the transport has verified.
+        /// Called after the last frame of a connection to a server that has closed, unless a new
+/// connection has already replaced it.
+default void disconnected(HostName peer) {}
+
+/// Handles a frame whose source the transport has verified.
         void received(HostName sender, byte[] frame);
     }
 }

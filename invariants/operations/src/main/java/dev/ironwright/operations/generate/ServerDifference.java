@@ -51,8 +51,10 @@ enum ServerDifference {
     LOSS(
             """
             Network.UNORDERED Network.UNORDERED_LOSSY Network.ORDERED Network.ORDERED_LOSSY
-            Network.CONNECTIONS Faults.drops Faults.resets
+            Faults.drops
             """),
+/// Connections are reset without limit, and each end notices that at its own time.
+RESETS("Network.CONNECTIONS Faults.resets"),
 
     /// A server's inbox lacks the packets that have not arrived.
     INBOXES("ReadInbox"),

@@ -34,10 +34,8 @@ record ServerLimits(Instance instance) {
                 limits.add(limit + ": that needs @Replicated with a method rebuild");
             }
         }
-        boolean isReliable =
-                setup.network() == Network.ORDERED || setup.network() == Network.UNORDERED;
-        boolean toleratesLoss = !isReliable || setup.handlesRetries();
-        if (hasPeers && !toleratesLoss) {
+        boolean toleratesLoss = setup.toleratesLoss();
+if (hasPeers && !toleratesLoss && setup.network() != Network.CONNECTIONS) {
             limits.add(
                     "accept requests once their queue for a server that is down is full: the model"
                             + " tolerates no loss");

@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.generator.parts;
 
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.Replicated;
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.ModelSource;
@@ -145,7 +146,8 @@ final class ClassCollector {
             if (messageTypes.declaredRootInterface().isEmpty()) {
                 codeByClass.put(messageTypes.rootInterfaceName(), typeText.rootMessageInterface());
             }
-            messageTypes.concreteTypes().stream()
+            if (messageTypes.hasReset()) { codeByClass.put(ConnectionReset.class.getSimpleName(), typeText.resetMessage()); }
+messageTypes.concreteTypes().stream()
                     .flatMap(type -> modelSource.outermost(type).stream())
                     .forEach(type -> typeNames.table().use(type.symbol()));
         }

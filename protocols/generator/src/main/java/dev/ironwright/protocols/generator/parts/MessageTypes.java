@@ -1,5 +1,8 @@
 package dev.ironwright.protocols.generator.parts;
 
+import dev.ironwright.protocols.model.Model;
+import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.ConnectionReset;
 import com.google.common.reflect.TypeToken;
 
 import dev.ironwright.protocols.Message;
@@ -35,17 +38,15 @@ record MessageTypes(
                         .filter(Message.class::isAssignableFrom)
                         .distinct()
                         .toList();
-        var concreteTypes =
-                messageClasses.stream()
-                        .filter(type -> type.isEnum() || !Modifier.isAbstract(type.getModifiers()))
-                        .toList();
+        boolean hasReset = receivesResets(modelSource.model());
+var concreteTypes = Stream.<Class<?>>concat(messageClasses.stream().filter(type -> type.isEnum() || !Modifier.isAbstract(type.getModifiers())), hasReset ? Stream.of(ConnectionReset.class) : Stream.empty()).toList();
         var directSubtypes =
                 messageClasses.stream()
                         .filter(MessageTypes::isOutermostClosedType)
                         .flatMap(type -> modelSource.find(type).stream())
                         .toList();
-        var hasSealedRoot =
-                directSubtypes.size() == 1
+        // The model's own interface cannot permit the library's message.
+var hasSealedRoot = !hasReset && directSubtypes.size() == 1
                         && directSubtypes.getFirst().type().isSealed()
                         && !directSubtypes.getFirst().type().isEnum()
                         && modelSource.types().contains(directSubtypes.getFirst());
@@ -62,7 +63,15 @@ record MessageTypes(
                         concreteTypes);
     }
 
-    private static String unusedRootName(ModelSource modelSource) {
+    private static boolean receivesResets(Model model) {
+var types = model.actions().stream().flatMap(it -> it.message().stream()).toList();
+return types.contains(ConnectionReset.class) || types.contains(Message.class) && model.within(Map.of(), Optional.empty()).setup().network() == Network.CONNECTIONS;
+}
+
+/// Returns whether the export has a copy of [ConnectionReset], as one of its messages.
+boolean hasReset() { return concreteTypes.contains(ConnectionReset.class); }
+
+private static String unusedRootName(ModelSource modelSource) {
         var protocolName = modelSource.protocol().name();
         return Stream.of(
                         protocolName + "Message",

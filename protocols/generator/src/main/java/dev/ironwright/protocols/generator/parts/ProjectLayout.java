@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.generator.parts;
 
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.ModelSource;
@@ -114,6 +115,7 @@ record ProjectLayout(
 
     /// Returns the canonical generated name of a model class at any nesting depth.
     Optional<String> qualifiedName(Class<?> type) {
+if (type == ConnectionReset.class) { return Optional.of(basePackage + "." + type.getSimpleName()); }
         var declaration = findDeclaration(modelSource, type);
         if (declaration.isPresent()) {
             return Optional.of(qualifiedName(declaration.get()));

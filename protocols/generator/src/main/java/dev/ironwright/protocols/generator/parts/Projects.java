@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.generator.parts;
 
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.generator.compile.ExactText;
 import dev.ironwright.protocols.generator.internal.export.Export;
@@ -413,7 +414,8 @@ public final class Projects {
                         name, layout.basePackage() + "." + role.host() + "$" + role.stateType());
             }
         }
-        return generatedTypeNames;
+        if (classCollector.messages().hasReset()) { addTypeMapping(ConnectionReset.class, generatedTypeNames); }
+return generatedTypeNames;
     }
 
     private void addTypeMapping(Class<?> type, Map<String, String> generatedTypeNames) {

@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.generator.parts;
 
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.Programs;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.generator.source.ForwardedMessages;
@@ -24,6 +25,10 @@ record RequestFilterText(ProjectLayout layout, MessageTypes messageTypes, Setup 
                         .map(clients -> isInstance("message", clients.request()))
                         .or(() -> setup.programs().map(this::conversationCondition))
                         .orElse("false");
+if (messageTypes.hasReset() && setup.serves()) {
+// The runtime reports a gap in a client's stream in that client's name.
+condition += " || " + isInstance("message", ConnectionReset.class);
+}
         return """
         @Override
         protected boolean isRequest(%s message) {

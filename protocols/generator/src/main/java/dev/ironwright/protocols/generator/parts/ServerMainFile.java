@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.generator.parts;
 
+import dev.ironwright.protocols.ConnectionReset;
+import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.Clients;
 import dev.ironwright.protocols.KeyValueService;
 import dev.ironwright.protocols.Network;
@@ -70,6 +72,7 @@ record ServerMainFile(
         memberTexts.addAll(
                 new ClientPolicyText(instance.setup(), settableBounds()).overrideMethods());
         repeatsRequestMethodCode().ifPresent(memberTexts::add);
+memberTexts.addAll(resetMethodsCode());
         memberTexts.add(hostFactoryMethods());
         memberTexts.add(boundsMethodCode());
         memberTexts.add(canonicalParameterMethodCode());
@@ -161,8 +164,7 @@ record ServerMainFile(
     }
 
     private String metadataMethods() {
-        var network = instance.setup().network();
-        var isReliable = network == Network.UNORDERED || network == Network.ORDERED;
+        
         return """
         @Override
         public String protocol() {
@@ -194,8 +196,7 @@ record ServerMainFile(
                         serverRoles().stream()
                                 .map(role -> "\"" + roleName(role) + "\"")
                                 .collect(Collectors.joining(", ")),
-                        !isReliable || instance.setup().handlesRetries(),
-                        network == Network.ORDERED || network == Network.ORDERED_LOSSY);
+                        instance.setup().toleratesLoss(), instance.setup().network().ordered());
     }
 
     /// The code digest omits this method. It must have no lambda, which the digest would cover.
@@ -462,4 +463,25 @@ record ServerMainFile(
                         runtimeClassName("HostName"),
                         methodBody);
     }
+
+private List<String> resetMethodsCode() {
+if (instance.setup().network() != Network.CONNECTIONS) { return List.of(); }
+var declaration = "@Override\npublic boolean resetsConnections() {\n    return true;\n}";
+var condition = serverRoles().stream().filter(this::receivesResets).map(role -> "role.equals(\"%s\")".formatted(roleName(role))).collect(Collectors.joining(" || "));
+if (condition.isEmpty()) { return List.of(declaration); }
+return List.of(declaration,
+                """
+                @Override
+                public %1$s<byte[]> connectionReset(String role) {
+                    return %2$s
+                            ? %1$s.of(%3$s.encode(new ConnectionReset()))
+                            : %1$s.empty();
+                }\
+                """.formatted(layout.javaUtilName("Optional"), condition, CodecFile.className(layout)));
+}
+
+private boolean receivesResets(Role role) {
+return instance.model().actions().stream().filter(it -> it.state().isAssignableFrom(role.state().type()) && Receive.class.isAssignableFrom(it.record()))
+.anyMatch(it -> it.message().orElseThrow().isAssignableFrom(ConnectionReset.class));
+}
 }

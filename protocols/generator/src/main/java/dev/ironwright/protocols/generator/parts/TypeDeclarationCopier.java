@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.generator.parts;
 
+import dev.ironwright.protocols.ConnectionReset;
 import com.github.javaparser.ast.Modifier;
 import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.body.BodyDeclaration;
@@ -43,7 +44,11 @@ record TypeDeclarationCopier(
         return docCommentText(type) + "public " + declarationSource(type);
     }
 
-    /// Generates the sealed interface of all messages, for a model that declares none.
+    String resetMessage() {
+return "/// Reports that packets from and to its sender may have been lost.\npublic record ConnectionReset() implements %s {}".formatted(messageTypes.rootInterfaceName());
+}
+
+/// Generates the sealed interface of all messages, for a model that declares none.
     String rootMessageInterface() {
         var nestedSubtypes = packageLayout.nestedSubtypes(messageTypes.rootInterfaceName());
         var topLevelSubtypes =
@@ -51,10 +56,8 @@ record TypeDeclarationCopier(
                         .filter(type -> !nestedSubtypes.contains(type))
                         .toList();
         var permitsClause =
-                topLevelSubtypes.isEmpty()
-                        ? ""
-                        : messageTypes.directSubtypes().stream()
-                                .map(type -> packageLayout.relativeName(type.type()))
+                topLevelSubtypes.isEmpty() && !messageTypes.hasReset() ? ""
+                        : Stream.<Class<?>>concat(messageTypes.directSubtypes().stream().map(Declared::type), messageTypes.concreteTypes().stream().filter(ConnectionReset.class::equals)).map(packageLayout::relativeName)
                                 .collect(Collectors.joining(", ", " permits ", ""));
         return "/// The messages of the protocol.\npublic sealed interface "
                 + withNestedSubtypes(

@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.generator.source;
 
+import dev.ironwright.protocols.ConnectionReset;
 import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.body.BodyDeclaration;
 import com.github.javaparser.ast.body.ConstructorDeclaration;
@@ -41,7 +42,7 @@ public final class CheckerOnly {
                         || topLevelType.isApi("Copyable")
                         || AVAILABLE_PACKAGES.stream().anyMatch(name::startsWith)
                         || symbol.withOwners()
-                                .anyMatch(owner -> SupportTypes.replacing(owner).isPresent());
+                                .anyMatch(owner -> SupportTypes.replacing(owner).isPresent() || owner.is(ConnectionReset.class));
         return isAvailable ? Optional.empty() : Optional.of(topLevelType);
     }
 

@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.generator.steps;
 
+import dev.ironwright.protocols.ConnectionReset;
 import com.github.javaparser.ast.Modifier;
 import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.body.BodyDeclaration;
@@ -363,7 +364,7 @@ public final class TypeNames implements Edits.Rule {
         return !model.isHome(type)
                 && model.type(type).isEmpty()
                 && roleOfRecord(type).isEmpty()
-                && SupportTypes.replacing(type).isEmpty()
+                && SupportTypes.replacing(type).isEmpty() && !type.is(ConnectionReset.class)
                 && CheckerOnly.cause(type).isEmpty();
     }
 
@@ -394,7 +395,9 @@ public final class TypeNames implements Edits.Rule {
                                     .isPresent();
             return isHost ? role.get().host() : state(role.get());
         }
-        type.withOwners().forEach(table::use);
+        if (type.is(ConnectionReset.class)) { return type.name(); // It is copied into the package of the messages.
+}
+type.withOwners().forEach(table::use);
         return SupportTypes.replacing(type)
                 .map(this::runtime)
                 .or(() -> model.type(type).map(movedType -> movedTypeName(movedType, location)))

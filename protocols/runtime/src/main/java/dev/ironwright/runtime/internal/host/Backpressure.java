@@ -39,7 +39,7 @@ public final class Backpressure {
         isPaused = false;
         for (var peerLink : peerLinks) {
             if (toleratesLoss) {
-                long droppedCount = peerLink.backlog().dropOverflow();
+                long droppedCount = peerLink.dropOverflow();
                 if (droppedCount > 0) {
                     counters.add(Count.LOST, droppedCount);
                 }

@@ -45,7 +45,9 @@ import java.util.function.Supplier;
 /// 5. **A peer's incarnation is learned once.** Only an admission changes it afterwards.
 public final class DurableHost {
 
-    private final HostSetup setup;
+    private static final byte[] RESET = new byte[0];
+
+private final HostSetup setup;
     private final List<Peer> allPeers = new ArrayList<>();
     private final Map<HostName, Peer> peersByName = new HashMap<>();
     private final Peer selfPeer;
@@ -187,7 +189,36 @@ public final class DurableHost {
         return reception;
     }
 
-    private Reception tryDeliver(HostName source, byte[] message) {
+    /// Returns whether a message between servers stands for a reset connection. No codec writes an
+/// empty message, so a reset needs no tag, and the messages of a model need not include one.
+static boolean isReset(byte[] message) { return message.length == 0; }
+
+/// Delivers a reset after the peer's messages so far. Returns false if the host ignores resets.
+boolean receiveReset(Peer peer) {
+if (setup.code().connectionReset(setup.self().role()).isEmpty()) { return false; }
+var reception = tryDeliver(peer.name, RESET);
+assert reception != Reception.MALFORMED : "the host cannot decode its own reset";
+appendRecord(JournalRecordType.RESET_RECEIVED, peer);
+if (reception == Reception.SKIPPED) { deferredPackets.add(peer.name, RESET, timeMillis); }
+return true;
+}
+
+/// Queues a reset after the messages to the peer so far.
+void sendReset(Peer peer) {
+appendRecord(JournalRecordType.RESET_SENT, peer);
+peer.outbox.add(RESET);
+}
+
+/// Drops the deferred packets of a peer, and returns their count.
+int dropDeferredFrom(Peer peer) {
+int countBefore = deferredPackets.size();
+for (int deferredIndex = countBefore - 1; deferredIndex >= 0; deferredIndex--) {
+if (deferredPackets.get(deferredIndex).source.equals(peer.name)) { dropDeferred(deferredIndex); }
+}
+return countBefore - deferredPackets.size();
+}
+
+private Reception tryDeliver(HostName source, byte[] message) {
         // A session orders its own messages, and its acknowledgements must not wait behind them.
         boolean isSessionFrame =
                 host instanceof SessionHost
@@ -214,8 +245,13 @@ public final class DurableHost {
 
     private Reception offer(HostName source, byte[] message) {
         hasRequestFailed = false;
-        try {
-            var reception = host.receive(source, message, time.beginStep());
+var packet = message;
+if (isReset(message) && setup.code().resetsConnections() && peer(source) != null) {
+var reset = setup.code().connectionReset(setup.self().role());
+if (reset.isEmpty()) { return Reception.TAKEN; }
+packet = reset.get();
+}
+try { var reception = host.receive(source, packet, time.beginStep());
             spare.checkStep();
             return reception;
         } catch (RequestFailedException e) {
@@ -394,7 +430,12 @@ public final class DurableHost {
     /// Replaces a peer with a new incarnation and resets its sequence numbers.
     void admitIncarnation(Peer peer, long incarnation) {
         appendRecord(JournalRecordType.ADMITTED, peer).putLong(incarnation);
-        peer.resetForIncarnation(incarnation);
+        if (setup.code().resetsConnections()) {
+// The rest of the old stream would reach the new incarnation without its beginning.
+peer.outbox.removeBefore(peer.outbox.endSequence());
+peer.outbox.add(RESET);
+}
+peer.resetForIncarnation(incarnation);
     }
 
     /// Discards the messages up to this number, which the peer has persisted.
@@ -481,11 +522,7 @@ public final class DurableHost {
     /// Admits only this incarnation of a peer, and discards the packets from and to its
     /// predecessor.
     public void fencePeer(Peer peer, long incarnation) {
-        for (int deferredIndex = deferredPackets.size() - 1; deferredIndex >= 0; deferredIndex--) {
-            if (deferredPackets.get(deferredIndex).source.equals(peer.name)) {
-                dropDeferred(deferredIndex);
-            }
-        }
+var _ = dropDeferredFrom(peer);
         if (setup.code().toleratesLoss()) {
             dropQueuedBefore(peer, peer.outbox.endSequence());
         }

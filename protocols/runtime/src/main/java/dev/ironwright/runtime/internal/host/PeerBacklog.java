@@ -6,7 +6,7 @@ import dev.ironwright.runtime.internal.io.Outbox;
 ///
 /// When the queue overflows, it keeps the oldest messages and the newest one, and drops the
 /// rest. Only one message follows the dropped ones, because each message received out of
-/// sequence can make the peer request a snapshot.
+/// sequence can make the peer request a snapshot. Over connections, that message is a reset.
 public final class PeerBacklog {
 
     private static final long NO_OVERFLOW = Long.MAX_VALUE;
@@ -56,10 +56,35 @@ public final class PeerBacklog {
 
     /// Drops the messages that do not fit, and returns their count.
     public long dropOverflow() {
-        var outbox = peer.outbox;
-        if (outbox.firstSequence() >= overflowSequence) {
-            overflowSequence = NO_OVERFLOW;
-        }
+var _ = endOverflowIfDrained();
+startOverflowIfFull();
+long droppedCount = Math.max(0, peer.outbox.endSequence() - 1 - overflowSequence);
+if (droppedCount > 0) { host.replaceUnsentWithNewest(peer, overflowSequence); }
+return droppedCount;
+}
+
+/// Replaces the messages that do not fit with one reset, and returns their count.
+long replaceOverflowWithReset() {
+startOverflowIfFull();
+var outbox = peer.outbox;
+if (outbox.endSequence() <= overflowSequence) { return 0; }
+boolean hasReset = DurableHost.isReset(outbox.get(overflowSequence));
+long droppedCount = outbox.endSequence() - overflowSequence - (hasReset ? 1 : 0);
+if (droppedCount > 0) {
+host.sendReset(peer);
+host.replaceUnsentWithNewest(peer, overflowSequence);
+}
+return droppedCount;
+}
+
+/// Ends an overflow once the peer has all earlier messages. Returns true if it did.
+boolean endOverflowIfDrained() {
+if (peer.outbox.firstSequence() < overflowSequence) { return false; }
+overflowSequence = NO_OVERFLOW;
+return true;
+}
+
+private void startOverflowIfFull() { var outbox = peer.outbox;
         if (overflowSequence == NO_OVERFLOW && exceedsLimit(1)) {
             overflowSequence = outbox.endSequence();
             for (long queuedBytes = outbox.bytesExcludingOldest();
@@ -68,10 +93,6 @@ public final class PeerBacklog {
                 queuedBytes -= Outbox.memoryBytes(outbox.get(overflowSequence));
             }
         }
-        long droppedCount = Math.max(0, outbox.endSequence() - 1 - overflowSequence);
-        if (droppedCount > 0) {
-            host.replaceUnsentWithNewest(peer, overflowSequence);
-        }
-        return droppedCount;
+        
     }
 }

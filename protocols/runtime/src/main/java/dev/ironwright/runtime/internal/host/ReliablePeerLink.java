@@ -19,6 +19,11 @@ import java.util.function.BiConsumer;
 /// Frames are sent only after the journal is synced. An acknowledged message is therefore
 /// durable, and a message resent after a crash has the same sequence number and contents.
 ///
+/// For a protocol over connections, an empty message stands for a reset. It takes the place of
+/// the messages that the sender has dropped. Each end also delivers a reset to its own host when a
+/// connection closes, when it is opened again, and after the last message that this end dropped.
+/// Messages are still retransmitted then, so such a reset loses nothing.
+///
 /// A frame starts with a one-byte type. Except in a hello, the receiver's four-byte connection
 /// ID and a cumulative acknowledgement follow, and then:
 ///
@@ -86,6 +91,15 @@ public final class ReliablePeerLink {
     /// Whether the peer has requested retransmission of the oldest messages.
     private boolean retransmitRequested;
 
+/// Whether the host must receive a reset before the peer's next message. A crash may lose
+/// this flag, because every restart sets it.
+private boolean isResetDue;
+
+/// Whether the next handshake replaces an earlier connection, and whether one is open.
+private boolean hasMetPeer;
+
+private boolean isOpen;
+
     public ReliablePeerLink(
             DurableHost host,
             Peer peer,
@@ -100,6 +114,8 @@ public final class ReliablePeerLink {
         this.timeout = timeout;
         backlog = new PeerBacklog(host, peer, capacityBytes);
         chunkedTransfer = new ChunkedTransfer(capacityBytes);
+hasMetPeer = peer.incarnation != 0;
+isResetDue = hasMetPeer;
     }
 
     public Peer peer() {
@@ -122,6 +138,7 @@ public final class ReliablePeerLink {
     /// Switches to a new incarnation of the peer. Frames of the old one are ignored from now on.
     public void switchToIncarnation(long incarnation) {
         host.fencePeer(peer, incarnation);
+isResetDue = true;
         backlog.reset();
         chunkedTransfer.discardPartialMessage();
         rewindToOldestUnacked();
@@ -135,7 +152,28 @@ public final class ReliablePeerLink {
         handshake.restart();
     }
 
-    /// Processes a frame and delivers its messages to the host.
+    /// Notes that a connection has closed, after its last frame was processed.
+public void onDisconnected() {
+isResetDue |= isOpen;
+isOpen = false;
+}
+
+/// Delivers the reset that the host is owed, if any. Returns true if it did.
+public boolean deliverDueReset() {
+if (!isResetDue) { return false; }
+isResetDue = false;
+return host.receiveReset(peer);
+}
+
+/// Drops the queued messages that do not fit, and returns their count.
+long dropOverflow() {
+if (!host.setup().code().resetsConnections()) { return backlog.dropOverflow(); }
+// An earlier reset would make the host resend into a queue that still drops.
+isResetDue |= backlog.endOverflowIfDrained();
+return backlog.replaceOverflowWithReset();
+}
+
+/// Processes a frame and delivers its messages to the host.
     ///
     /// @param acceptsMessages false to ignore the messages, which the peer then retransmits
     /// @return the number of messages delivered
@@ -159,6 +197,7 @@ public final class ReliablePeerLink {
             } else if (frameType == CHUNK_PROGRESS_FRAME) {
                 chunkedTransfer.acknowledge(in.readVarLong(), in.readVarInt());
             } else if (acceptsMessages) {
+var _ = deliverDueReset();
                 return frameType == CHUNK_FRAME
                         ? receiveChunk(in)
                         : receiveMessages(in, frameType == MESSAGES_AFTER_LOSS_FRAME, frame.length);
@@ -174,7 +213,10 @@ public final class ReliablePeerLink {
                 backlog.reset();
                 chunkedTransfer.discardPartialMessage();
             }
-            handleAcknowledgement(hello.lastReceivedSequence());
+            isResetDue |= hasMetPeer || knownIncarnation != 0 && knownIncarnation != peer.incarnation;
+hasMetPeer = true;
+isOpen = true;
+handleAcknowledgement(hello.lastReceivedSequence());
             rewindToOldestUnacked();
         }
     }

@@ -41,6 +41,9 @@ public final class SessionHost implements Host {
     private final List<HostName> servers;
     private final Map<String, String> parameters;
     private final Host innerHost;
+
+/// The message that tells the host of a client's withdrawn messages, if it has an action for it.
+private final Optional<byte[]> reset;
     private final Map<HostName, SessionChannel> channelsByClient = new TreeMap<>();
 
     /// The clients whose registration is current.
@@ -57,7 +60,8 @@ public final class SessionHost implements Host {
     private long replyCount;
 
     public SessionHost(
-            HostCode code, List<HostName> servers, Map<String, String> parameters, Host innerHost) {
+            HostCode code, HostName self, List<HostName> servers, Map<String, String> parameters, Host innerHost) {
+reset = code.connectionReset(self.role());
         this.code = code;
         this.servers = servers;
         this.parameters = parameters;
@@ -78,7 +82,7 @@ public final class SessionHost implements Host {
                         ByteBuffer.wrap(snapshotBytes).position(hasSessions ? Long.BYTES : 0));
         var wrappedState = hasSessions ? in.readBytes() : snapshotBytes;
         var innerHost = code.restoreSnapshot(self, servers, parameters, wrappedState);
-        var restoredHost = new SessionHost(code, servers, parameters, innerHost);
+        var restoredHost = new SessionHost(code, self, servers, parameters, innerHost);
         if (hasSessions) {
             var sessionTableReader = new ByteReader(ByteBuffer.wrap(in.readBytes()));
             restoredHost.replyCount = sessionTableReader.readVarLong();
@@ -218,7 +222,13 @@ public final class SessionHost implements Host {
 
     private Reception receiveFrame(HostName client, SessionFrame frame, long nowMillis) {
         var channel = channelTo(client);
-        if (channel.isNewMessage(frame)) {
+        if (reset.isPresent() && channel.withdrawsMessages(frame)) {
+// One packet takes one step, so the frame's own message waits for its retransmission.
+var reception = deliver(client, reset.get(), nowMillis);
+if (reception == Reception.TAKEN) { channel.skipWithdrawn(frame); }
+return reception;
+}
+if (channel.isNewMessage(frame)) {
             var reception =
                     code.ordered() && channel.followsGap(frame)
                             ? Reception.SKIPPED
