@@ -19,7 +19,10 @@ record KnownHosts(
         Instance instanceWithClients,
         ImmutableMap<HostId, Object> clientStates) {
 
-    KnownHosts(Instance modelInstance) {
+    /// The role in the name of every real client, whatever the model calls its clients.
+static final String EXTERNAL_ROLE = "client";
+
+KnownHosts(Instance modelInstance) {
         this(modelInstance, modelInstance, ImmutableMap.of());
     }
 
@@ -39,8 +42,7 @@ record KnownHosts(
         var hostWithSameRole =
                 modelInstance.hosts().stream()
                         .filter(modelHost -> modelHost.role().equals(host.role()))
-                        .findFirst()
-                        .orElseThrow(() ->
+                        .findFirst().or(() -> modelInstance.hosts().stream().filter(it -> host.role().equals(EXTERNAL_ROLE) && isClient(modelInstance, it)).findFirst()).orElseThrow(() ->
                                 new IllegalArgumentException(
                                         "the model has no role for host " + host));
         var initialState =
