@@ -412,7 +412,7 @@ public record Setup(
     /// Declares that the protocol recovers from lost packets and recognizes repeated client
     /// requests, whatever its network. Generated servers may then drop packets for a peer that is
     /// down. The declaration is trusted: check it with [Faults#drops] and [Faults#duplicates].
-/// On [Network#CONNECTIONS], it concerns only the requests of clients.
+    /// On [Network#CONNECTIONS], it concerns only the requests of clients.
     public Setup handlingRetries() {
         return withAssumptions(List.of(new Deployment.HandlesRetries()));
     }
@@ -423,11 +423,12 @@ public record Setup(
     }
 
     /// Returns whether a running server may drop packets for a peer without reporting it.
-public boolean toleratesLoss() {
-return network != Network.CONNECTIONS && (!network.consumes() || network.loses() || handlesRetries());
-}
+    public boolean toleratesLoss() {
+        return network != Network.CONNECTIONS
+                && (!network.consumes() || network.loses() || handlesRetries());
+    }
 
-/// Returns whether a running server may receive a client's request more than once.
+    /// Returns whether a running server may receive a client's request more than once.
     public boolean toleratesDuplicates() {
         return !network.consumes() || faults().duplicates() > 0 || handlesRetries();
     }

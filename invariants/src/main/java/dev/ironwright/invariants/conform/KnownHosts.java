@@ -20,9 +20,9 @@ record KnownHosts(
         ImmutableMap<HostId, Object> clientStates) {
 
     /// The role in the name of every real client, whatever the model calls its clients.
-static final String EXTERNAL_ROLE = "client";
+    static final String EXTERNAL_ROLE = "client";
 
-KnownHosts(Instance modelInstance) {
+    KnownHosts(Instance modelInstance) {
         this(modelInstance, modelInstance, ImmutableMap.of());
     }
 
@@ -42,7 +42,14 @@ KnownHosts(Instance modelInstance) {
         var hostWithSameRole =
                 modelInstance.hosts().stream()
                         .filter(modelHost -> modelHost.role().equals(host.role()))
-                        .findFirst().or(() -> modelInstance.hosts().stream().filter(it -> host.role().equals(EXTERNAL_ROLE) && isClient(modelInstance, it)).findFirst()).orElseThrow(() ->
+                        .findFirst()
+                        .or(() ->
+                                modelInstance.hosts().stream()
+                                        .filter(it ->
+                                                host.role().equals(EXTERNAL_ROLE)
+                                                        && isClient(modelInstance, it))
+                                        .findFirst())
+                        .orElseThrow(() ->
                                 new IllegalArgumentException(
                                         "the model has no role for host " + host));
         var initialState =

@@ -1,6 +1,5 @@
 package dev.ironwright.invariants.conform;
 
-import dev.ironwright.protocols.ConnectionReset;
 import static dev.ironwright.invariants.conform.LoggedValueDecoder.asArray;
 import static dev.ironwright.invariants.conform.LoggedValueDecoder.asLong;
 import static dev.ironwright.invariants.conform.LoggedValueDecoder.asObject;
@@ -18,6 +17,7 @@ import com.google.gson.JsonPrimitive;
 import dev.ironwright.invariants.internal.input.InputText;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Added;
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Message;
@@ -349,7 +349,9 @@ final class LogEntryDecoder {
     }
 
     private Class<?> receivedType(String name) {
-if (name.equals(ConnectionReset.class.getSimpleName()) && instance.receivesResets(host)) { return ConnectionReset.class; }
+        if (name.equals(ConnectionReset.class.getSimpleName()) && instance.receivesResets(host)) {
+            return ConnectionReset.class;
+        }
         return instance.model().actions().stream()
                 .flatMap(action -> action.message().stream())
                 .flatMap(type ->

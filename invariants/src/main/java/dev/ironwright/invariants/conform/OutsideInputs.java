@@ -69,7 +69,11 @@ final class OutsideInputs {
         includesClientRequests |=
                 instance.hosts().stream()
                         .anyMatch(it ->
-                                (it.role().equals(packet.source().role()) || packet.source().role().equals(KnownHosts.EXTERNAL_ROLE) && instance.indexOf(packet.source()) < 0)
+                                (it.role().equals(packet.source().role())
+                                                || packet.source()
+                                                                .role()
+                                                                .equals(KnownHosts.EXTERNAL_ROLE)
+                                                        && instance.indexOf(packet.source()) < 0)
                                         && KnownHosts.isClient(instance, it));
         add(packet.message());
     }

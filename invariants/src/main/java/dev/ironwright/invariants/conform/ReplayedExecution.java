@@ -1,13 +1,13 @@
 package dev.ironwright.invariants.conform;
 
-import dev.ironwright.protocols.ConnectionReset;
-import dev.ironwright.protocols.Network;
 import com.google.common.collect.Sets;
 
 import dev.ironwright.invariants.conform.ConformanceResult.CheckCoverage;
 import dev.ironwright.invariants.conform.RecentSteps.ReplayedStep;
 import dev.ironwright.invariants.conform.ReplayedNetwork.Delivery;
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.model.Instance;
@@ -189,8 +189,10 @@ final class ReplayedExecution {
             outsideInputs.addPacket(packet);
         }
         if (instance.setup().network() == Network.CONNECTIONS) {
-if (delivery.lostCount() > 0 || packet.message() instanceof ConnectionReset) { omissions.add("the number of connection resets"); }
-} else if (delivery.lostCount() > 0
+            if (delivery.lostCount() > 0 || packet.message() instanceof ConnectionReset) {
+                omissions.add("the number of connection resets");
+            }
+        } else if (delivery.lostCount() > 0
                 && !instance.setup().network().loses()
                 && (instance.setup().faults().partitions() > 0
                         || instance.setup().handlesRetries())) {

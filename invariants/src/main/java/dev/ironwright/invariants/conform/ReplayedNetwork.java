@@ -1,15 +1,15 @@
 package dev.ironwright.invariants.conform;
 
 import com.google.common.collect.Iterables;
-import dev.ironwright.protocols.Values;
-import dev.ironwright.protocols.ConnectionReset;
-import dev.ironwright.protocols.model.Instance;
 import com.google.common.collect.Iterators;
 
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.Instance;
 
 import org.jspecify.annotations.Nullable;
 
@@ -46,10 +46,10 @@ final class ReplayedNetwork {
     }
 
     /// The number of packets since a reset by which their place in the stream is identified.
-private static final int MAX_PACKETS_SINCE_RESET = 64;
+    private static final int MAX_PACKETS_SINCE_RESET = 64;
 
-private final Instance instance;
-private final Setup setup;
+    private final Instance instance;
+    private final Setup setup;
     private final Network kind;
     private final int maxPackets;
     private final UndoLog undoLog;
@@ -60,16 +60,18 @@ private final Setup setup;
     private final Map<Object, Packet<?>> repeatable = new LinkedHashMap<>();
 
     /// For each connection that was reset, the last packets that were received since. The log does
-/// not show how many packets the reset lost, and equal packets may leave that open for long.
-private final Map<Route, List<Packet<?>>> receivedSinceReset = new HashMap<>();
+    /// not show how many packets the reset lost, and equal packets may leave that open for long.
+    private final Map<Route, List<Packet<?>>> receivedSinceReset = new HashMap<>();
 
-private @Nullable PacketIndex index;
+    private @Nullable PacketIndex index;
     private int dropsLeft;
     private int duplicatesLeft;
     private boolean hasEvictedPacket;
 
     /// @param maxPackets the number of packets to retain; beyond it, the oldest is evicted
-    ReplayedNetwork(Instance instance, int maxPackets, UndoLog undoLog) { this.instance = instance; setup = instance.setup();
+    ReplayedNetwork(Instance instance, int maxPackets, UndoLog undoLog) {
+        this.instance = instance;
+        setup = instance.setup();
         this.maxPackets = maxPackets;
         this.undoLog = undoLog;
         kind = setup.network();
@@ -79,7 +81,7 @@ private @Nullable PacketIndex index;
 
     ReplayedNetwork copy(UndoLog newUndoLog) {
         var copy = new ReplayedNetwork(instance, maxPackets, newUndoLog);
-copy.receivedSinceReset.putAll(receivedSinceReset);
+        copy.receivedSinceReset.putAll(receivedSinceReset);
         copy.copyCounts.putAll(copyCounts);
         queues.forEach((route, queue) -> copy.queues.put(route, new ArrayDeque<>(queue)));
         copy.repeatable.putAll(repeatable);
@@ -148,28 +150,35 @@ copy.receivedSinceReset.putAll(receivedSinceReset);
     }
 
     /// Returns whether the packet reports the reset of a connection, which can happen at any time.
-private boolean isReset(Packet<?> packet) {
-return kind == Network.CONNECTIONS && packet.message() instanceof ConnectionReset && !packet.source().equals(packet.destination());
-}
+    private boolean isReset(Packet<?> packet) {
+        return kind == Network.CONNECTIONS
+                && packet.message() instanceof ConnectionReset
+                && !packet.source().equals(packet.destination());
+    }
 
-/// Returns the first place of a packet that leaves no gap since the last reset, or -1.
-private int positionSinceReset(Packet<?> packet, List<Packet<?>> received) {
-var window = new ArrayDeque<>(received);
-int position = 0;
-for (var queued : queueOf(packet)) {
-if (queued.equals(packet) && Iterables.elementsEqual(window, received)) { return position; }
-window.addLast(queued);
-window.removeFirst();
-position++;
-}
-return -1;
-}
+    /// Returns the first place of a packet that leaves no gap since the last reset, or -1.
+    private int positionSinceReset(Packet<?> packet, List<Packet<?>> received) {
+        var window = new ArrayDeque<>(received);
+        int position = 0;
+        for (var queued : queueOf(packet)) {
+            if (queued.equals(packet) && Iterables.elementsEqual(window, received)) {
+                return position;
+            }
+            window.addLast(queued);
+            window.removeFirst();
+            position++;
+        }
+        return -1;
+    }
 
-private boolean losesFreely(HostId source, HostId destination) {
-if (kind == Network.CONNECTIONS) {
-// A host without an action for resets logs none.
-return !source.equals(destination) && (receivedSinceReset.containsKey(new Route(source, destination)) || instance.indexOf(destination) < 0 || !instance.receivesResets(destination));
-}
+    private boolean losesFreely(HostId source, HostId destination) {
+        if (kind == Network.CONNECTIONS) {
+            // A host without an action for resets logs none.
+            return !source.equals(destination)
+                    && (receivedSinceReset.containsKey(new Route(source, destination))
+                            || instance.indexOf(destination) < 0
+                            || !instance.receivesResets(destination));
+        }
         return kind.loses()
                 || setup.handlesRetries()
                 || (setup.faults().partitions() > 0 && !source.equals(destination));
@@ -177,13 +186,17 @@ return !source.equals(destination) && (receivedSinceReset.containsKey(new Route(
 
     /// Returns the ways to receive a packet now, except those that incur a needless fault.
     List<Delivery> deliveriesOf(Packet<?> packet) {
-        if (isReset(packet)) { return List.of(new Delivery(packet, Origin.ASSUMED, 0)); }
-var received = receivedSinceReset.get(new Route(packet));
-if (received != null) {
-int position = positionSinceReset(packet, received);
-return position < 0 ? List.of() : List.of(new Delivery(packet, Origin.IN_FLIGHT, position));
-}
-var deliveries = new ArrayList<Delivery>();
+        if (isReset(packet)) {
+            return List.of(new Delivery(packet, Origin.ASSUMED, 0));
+        }
+        var received = receivedSinceReset.get(new Route(packet));
+        if (received != null) {
+            int position = positionSinceReset(packet, received);
+            return position < 0
+                    ? List.of()
+                    : List.of(new Delivery(packet, Origin.IN_FLIGHT, position));
+        }
+        var deliveries = new ArrayList<Delivery>();
         if (contains(packet)) {
             int position =
                     kind.ordered()
@@ -210,9 +223,10 @@ var deliveries = new ArrayList<Delivery>();
 
     /// Explains why a packet has no delivery.
     String whyUndeliverable(Packet<?> packet) {
-if (contains(packet) && kind == Network.CONNECTIONS) {
-return "%s was received before %s, but no ConnectionReset marks that gap".formatted(packet, queueOf(packet).getFirst());
-}
+        if (contains(packet) && kind == Network.CONNECTIONS) {
+            return "%s was received before %s, but no ConnectionReset marks that gap"
+                    .formatted(packet, queueOf(packet).getFirst());
+        }
         if (contains(packet)) {
             return "%s was received before %s, but the model's network is ordered and allows no further loss"
                     .formatted(packet, queueOf(packet).getFirst());
@@ -233,7 +247,8 @@ return "%s was received before %s, but no ConnectionReset marks that gap".format
                                                 .limit(reachableCount(channel.getKey())))
                         : copyCounts.keySet().stream();
         var packets =
-                Stream.of(inFlight, repeatable.values().stream(), resetsFor(host)).<Packet<?>>flatMap(it -> it)
+                Stream.of(inFlight, repeatable.values().stream(), resetsFor(host))
+                        .<Packet<?>>flatMap(it -> it)
                         .filter(packet -> packet.destination().equals(host))
                         .distinct()
                         .toList();
@@ -241,10 +256,12 @@ return "%s was received before %s, but no ConnectionReset marks that gap".format
     }
 
     private Stream<Packet<?>> resetsFor(HostId host) {
-return instance.hosts().stream().<Packet<?>>map(peer -> new Packet<>(peer, host, new ConnectionReset())).filter(this::isReset);
-}
+        return instance.hosts().stream()
+                .<Packet<?>>map(peer -> new Packet<>(peer, host, new ConnectionReset()))
+                .filter(this::isReset);
+    }
 
-private long reachableCount(Route route) {
+    private long reachableCount(Route route) {
         return losesFreely(route.source, route.destination) ? Long.MAX_VALUE : dropsLeft + 1L;
     }
 
@@ -277,12 +294,13 @@ private long reachableCount(Route route) {
     }
 
     void consume(Packet<?> packet) {
-var received = receivedSinceReset.get(new Route(packet));
-if (isReset(packet)) { undoLog.put(receivedSinceReset, new Route(packet), List.of()); }
-else if (received != null) {
-var kept = received.size() < MAX_PACKETS_SINCE_RESET ? received : Values.tail(received);
-undoLog.put(receivedSinceReset, new Route(packet), Values.append(kept, packet));
-}
+        var received = receivedSinceReset.get(new Route(packet));
+        if (isReset(packet)) {
+            undoLog.put(receivedSinceReset, new Route(packet), List.of());
+        } else if (received != null) {
+            var kept = received.size() < MAX_PACKETS_SINCE_RESET ? received : Values.tail(received);
+            undoLog.put(receivedSinceReset, new Route(packet), Values.append(kept, packet));
+        }
         if (kind.consumes()) {
             remove(packet);
         }
@@ -318,7 +336,8 @@ undoLog.put(receivedSinceReset, new Route(packet), Values.append(kept, packet));
     Object snapshot() {
         return List.of(
                 kind.ordered() ? packets() : new HashMap<>(copyCounts),
-                new HashMap<>(repeatable), new HashMap<>(receivedSinceReset),
+                new HashMap<>(repeatable),
+                new HashMap<>(receivedSinceReset),
                 dropsLeft,
                 duplicatesLeft);
     }

@@ -1,10 +1,10 @@
 package dev.ironwright.invariants.conform;
 
-import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.invariants.conform.RecentSteps.ReplayedStep;
 import dev.ironwright.protocols.Change;
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.Ghosts;
@@ -76,7 +76,9 @@ final class ReplayedSystemState {
     void restart(Candidate.Restart restart) {
         undoLog.set(hostStates, restart.hostIndex(), restart.state());
         // A reset is never in flight here, because it can be received at any time.
-restart.unreceived().stream().filter(it -> !(it.message() instanceof ConnectionReset)).forEach(network::restore);
+        restart.unreceived().stream()
+                .filter(it -> !(it.message() instanceof ConnectionReset))
+                .forEach(network::restore);
     }
 
     /// Applies a step whose delivery has been prepared.

@@ -12,7 +12,7 @@ public enum SkipReason {
     CLOCKS("simultaneous clock readings are not logged"),
     PACKET_ORDER("the contents of channels are not logged"),
     UNBOUNDED_DOMAIN("unbounded domain"),
-CONNECTIONS("the packets that a reset loses are not logged"),
+    CONNECTIONS("the packets that a reset loses are not logged"),
     CLIENT_REQUESTS("the specification covers only the model's own clients"),
 
     UNLOGGED_HOST("a host has no log", "Add the missing logs"),

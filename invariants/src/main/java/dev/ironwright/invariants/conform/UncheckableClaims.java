@@ -1,11 +1,11 @@
 package dev.ironwright.invariants.conform;
 
-import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Final;
 import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Invariant;
+import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.StepConstraint;
 import dev.ironwright.protocols.StepInvariant;
@@ -67,8 +67,10 @@ final class UncheckableClaims {
         if (readsEnvironment && instance.setup().faults().clocks().isPresent()) {
             return Optional.of(SkipReason.CLOCKS);
         }
-        if (instance.setup().network() == Network.CONNECTIONS && readsPackets(claim)) { return Optional.of(SkipReason.CONNECTIONS); }
-if (readsEnvironment || readsShared(claim)) {
+        if (instance.setup().network() == Network.CONNECTIONS && readsPackets(claim)) {
+            return Optional.of(SkipReason.CONNECTIONS);
+        }
+        if (readsEnvironment || readsShared(claim)) {
             return Optional.of(SkipReason.FAULTS);
         }
         if (unloggedServerRoles.stream().anyMatch(it -> readsGhost(claim) || reads(claim, it))) {

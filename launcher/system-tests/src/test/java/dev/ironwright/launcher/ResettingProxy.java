@@ -36,7 +36,9 @@ final class ResettingProxy implements AutoCloseable {
         });
     }
 
-    int port() { return listener.getLocalPort(); }
+    int port() {
+        return listener.getLocalPort();
+    }
 
     private void connect(Socket near, InetSocketAddress target, Random random) throws IOException {
         var far = new Socket();
@@ -54,11 +56,14 @@ final class ResettingProxy implements AutoCloseable {
     }
 
     private void forward(Socket from, Socket to, int byteLimit) {
-        try (from; to) {
+        try (from;
+                to) {
             from.setSoLinger(true, 0);
             to.setTcpNoDelay(true);
             var buffer = new byte[256];
-            for (int total = 0, count; (count = from.getInputStream().read(buffer)) > 0; total += count) {
+            for (int total = 0, count;
+                    (count = from.getInputStream().read(buffer)) > 0;
+                    total += count) {
                 if (total + count > byteLimit && resetCount.get() < maxResets) {
                     resetCount.incrementAndGet();
                     return;
@@ -73,6 +78,8 @@ final class ResettingProxy implements AutoCloseable {
     @Override
     public void close() throws IOException {
         listener.close();
-        for (var socket : sockets) { socket.close(); }
+        for (var socket : sockets) {
+            socket.close();
+        }
     }
 }

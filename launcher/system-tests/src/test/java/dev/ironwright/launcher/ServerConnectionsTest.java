@@ -128,7 +128,8 @@ class ServerConnectionsTest {
             }
             """;
 
-    private static final List<HostName> NODES = IntStream.range(0, 3).mapToObj(i -> new HostName("node", i)).toList();
+    private static final List<HostName> NODES =
+            IntStream.range(0, 3).mapToObj(i -> new HostName("node", i)).toList();
 
     @TempDir private static Path classes;
     private static HostCode code;
@@ -143,17 +144,22 @@ class ServerConnectionsTest {
     }
 
     @Test
-    void everyGapOfASimulationIsReportedToBothEnds() throws IOException { simulate(0, 4); }
+    void everyGapOfASimulationIsReportedToBothEnds() throws IOException {
+        simulate(0, 4);
+    }
 
     @Tag("long")
     @Test
-    void everyGapOfManySimulationsIsReportedToBothEnds() throws IOException { simulate(4, 80); }
+    void everyGapOfManySimulationsIsReportedToBothEnds() throws IOException {
+        simulate(4, 80);
+    }
 
     private void simulate(int firstSeed, int endSeed) throws IOException {
         int gapCount = 0;
         for (int seed = firstSeed; seed < endSeed; seed++) {
             var logs = Files.createDirectory(folder.resolve("logs" + seed));
-            var simulation = simulation(seed, Map.of(), Faults.random(new Random(seed)), Optional.of(logs));
+            var simulation =
+                    simulation(seed, Map.of(), Faults.random(new Random(seed)), Optional.of(logs));
             simulation.isolate(Set.of(NODES.get(2)), 20, 2000);
             simulation.run(it -> it.isQuiet() && sum(fieldsOf(it), "lead") == 0);
             assertEquals(0, sum(fieldsOf(simulation), "errors"), "seed " + seed);
@@ -188,7 +194,8 @@ class ServerConnectionsTest {
     @Test
     void requestThatAClientHasWithdrawnIsAReset() {
         var hosts = new HashMap<HostName, Host>();
-        NODES.forEach(it -> hosts.put(it, new HostSetup(code, it, NODES, code.parameters()).start()));
+        NODES.forEach(
+                it -> hosts.put(it, new HostSetup(code, it, NODES, code.parameters()).start()));
         var client = new HostName("client", 0);
         var session = ClientSession.open(code, client, NODES, code.parameters());
         var first = NODES.getFirst();
@@ -196,7 +203,9 @@ class ServerConnectionsTest {
             session.prefer(first);
             var frames = new ArrayList<>(session.ask(pump(0)));
             for (boolean isAnswered = false; !isAnswered; ) {
-                if (frames.isEmpty()) { frames.addAll(session.askAgain()); }
+                if (frames.isEmpty()) {
+                    frames.addAll(session.askAgain());
+                }
                 var frame = frames.removeFirst();
                 if (frame.to().equals(reachable)) {
                     var _ = hosts.get(reachable).receive(client, frame.message(), 0);
@@ -214,20 +223,38 @@ class ServerConnectionsTest {
     @Test
     void realStreamsSurviveResetsARestartAndALostDisk() throws Exception {
         try (var cluster = new OperatedCluster(folder, code, 3, Map.of());
-                var proxy = new ResettingProxy(cluster.configuration.address(NODES.getFirst()), 1, 6)) {
+                var proxy =
+                        new ResettingProxy(cluster.configuration.address(NODES.getFirst()), 1, 6)) {
             cluster.start(0, 2);
             var target = ":" + cluster.configuration.address(NODES.getFirst()).getPort();
-            var proxied = Files.writeString(folder.resolve("proxied.conf"), Files.readString(cluster.file).replace(target, ":" + proxy.port()));
-            cluster.running.put(1, RunningServer.start(code, NODES.get(1), ClusterConfiguration.read(proxied, code), _ -> {}));
-            OperatedCluster.await("all resets", () -> cluster.run("request", "Pump 200").contains("Done") && proxy.resetCount.get() >= 6);
+            var proxied =
+                    Files.writeString(
+                            folder.resolve("proxied.conf"),
+                            Files.readString(cluster.file).replace(target, ":" + proxy.port()));
+            cluster.running.put(
+                    1,
+                    RunningServer.start(
+                            code, NODES.get(1), ClusterConfiguration.read(proxied, code), _ -> {}));
+            OperatedCluster.await(
+                    "all resets",
+                    () ->
+                            cluster.run("request", "Pump 200").contains("Done")
+                                    && proxy.resetCount.get() >= 6);
             awaitLastNumbers(cluster);
-            assertEquals(0, sum(fieldsOf(cluster, 0, 1, 2), "gaps"), "a broken connection loses nothing");
-            assertTrue(sum(fieldsOf(cluster, 0), "resets") > 0 && sum(fieldsOf(cluster, 1), "resets") > 0);
+            assertEquals(
+                    0,
+                    sum(fieldsOf(cluster, 0, 1, 2), "gaps"),
+                    "a broken connection loses nothing");
+            assertTrue(
+                    sum(fieldsOf(cluster, 0), "resets") > 0
+                            && sum(fieldsOf(cluster, 1), "resets") > 0);
 
             int resetsBefore = sum(fieldsOf(cluster, 0), "resets");
             int ownResetsBefore = sum(fieldsOf(cluster, 2), "resets");
             cluster.stop(2);
-            OperatedCluster.await("the reset by a peer that stays down", () -> sum(fieldsOf(cluster, 0), "resets") > resetsBefore);
+            OperatedCluster.await(
+                    "the reset by a peer that stays down",
+                    () -> sum(fieldsOf(cluster, 0), "resets") > resetsBefore);
             cluster.run("request", "Pump 5");
             cluster.start(2);
             awaitLastNumbers(cluster);
@@ -244,36 +271,54 @@ class ServerConnectionsTest {
     }
 
     private static void awaitLastNumbers(OperatedCluster cluster) throws Exception {
-        OperatedCluster.await("the last packets", () -> sum(fieldsOf(cluster, 0, 1, 2), "lead") == 0);
+        OperatedCluster.await(
+                "the last packets", () -> sum(fieldsOf(cluster, 0, 1, 2), "lead") == 0);
         assertEquals(0, sum(fieldsOf(cluster, 0, 1, 2), "errors"));
     }
 
-    private static Simulation simulation(int seed, Map<String, String> parameters, Faults faults, Optional<Path> logs) {
+    private static Simulation simulation(
+            int seed, Map<String, String> parameters, Faults faults, Optional<Path> logs) {
         var clients = new Simulation.Clients(2, 15, (_, _) -> pump(5));
-        return new Simulation(seed, new Simulation.Plan(code, NODES, parameters, clients, 1500, logs), faults);
+        return new Simulation(
+                seed, new Simulation.Plan(code, NODES, parameters, clients, 1500, logs), faults);
     }
 
-    private static byte[] pump(int count) { return ("Pump " + count).getBytes(StandardCharsets.UTF_8); }
+    private static byte[] pump(int count) {
+        return ("Pump " + count).getBytes(StandardCharsets.UTF_8);
+    }
 
     private static ConformanceResult conform(Path logs) throws IOException {
-        try (var stepLogs = new StepLogs(logs, StepLog.ENDING)) { return stepLogs.replayToEnd(instance); }
+        try (var stepLogs = new StepLogs(logs, StepLog.ENDING)) {
+            return stepLogs.replayToEnd(instance);
+        }
     }
 
-    private static List<Map<String, String>> fieldsOf(Simulation simulation) { return simulation.servers().stream().map(Host::fields).toList(); }
+    private static List<Map<String, String>> fieldsOf(Simulation simulation) {
+        return simulation.servers().stream().map(Host::fields).toList();
+    }
 
-    private static List<Map<String, String>> fieldsOf(OperatedCluster cluster, int... indexes) throws IOException {
+    private static List<Map<String, String>> fieldsOf(OperatedCluster cluster, int... indexes)
+            throws IOException {
         var all = new ArrayList<Map<String, String>>();
         for (int index : indexes) {
             int port = cluster.configuration.address(NODES.get(index)).getPort() + NODES.size();
-            try (var in = URI.create("http://127.0.0.1:" + port + "/status.json").toURL().openStream()) {
-                var status = JsonParser.parseString(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            try (var in =
+                    URI.create("http://127.0.0.1:" + port + "/status.json").toURL().openStream()) {
+                var status =
+                        JsonParser.parseString(
+                                new String(in.readAllBytes(), StandardCharsets.UTF_8));
                 var fields = new HashMap<String, String>();
-                status.getAsJsonObject().getAsJsonObject("state").asMap().forEach((name, value) -> fields.put(name, value.getAsString()));
+                status.getAsJsonObject()
+                        .getAsJsonObject("state")
+                        .asMap()
+                        .forEach((name, value) -> fields.put(name, value.getAsString()));
                 all.add(fields);
             }
         }
         return all;
     }
 
-    private static int sum(List<Map<String, String>> nodes, String field) { return nodes.stream().mapToInt(it -> Integer.parseInt(it.get(field))).sum(); }
+    private static int sum(List<Map<String, String>> nodes, String field) {
+        return nodes.stream().mapToInt(it -> Integer.parseInt(it.get(field))).sum();
+    }
 }

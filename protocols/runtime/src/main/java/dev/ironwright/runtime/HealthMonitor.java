@@ -67,8 +67,10 @@ final class HealthMonitor implements Transport.Listener {
         hostLoop.connected(peer);
     }
 
-@Override
-public void disconnected(HostName peer) { hostLoop.disconnected(peer); }
+    @Override
+    public void disconnected(HostName peer) {
+        hostLoop.disconnected(peer);
+    }
 
     @Override
     public void received(HostName sender, byte[] frame) {

@@ -103,14 +103,18 @@ public interface HostCode {
     }
 
     /// Returns whether the protocol runs over connections. Packets to a peer may then be dropped,
-/// but only if both hosts receive a [reset][#connectionReset], the receiver exactly at the gap.
-default boolean resetsConnections() { return false; }
+    /// but only if both hosts receive a [reset][#connectionReset], the receiver exactly at the gap.
+    default boolean resetsConnections() {
+        return false;
+    }
 
-/// Returns the message that reports a reset connection to a host of this role, or empty if the
-/// role has no action for it.
-default Optional<byte[]> connectionReset(String role) { return Optional.empty(); }
+    /// Returns the message that reports a reset connection to a host of this role, or empty if the
+    /// role has no action for it.
+    default Optional<byte[]> connectionReset(String role) {
+        return Optional.empty();
+    }
 
-/// Returns whether a host may receive a client's packet twice. If not, the runtime numbers the
+    /// Returns whether a host may receive a client's packet twice. If not, the runtime numbers the
     /// packets between clients and servers and delivers each once.
     default boolean toleratesDuplicates() {
         return true;

@@ -66,9 +66,9 @@ public final class HostLoop implements Transport.Listener, Closeable {
     private static final int REQUEST_HEADER_BYTES = 1 << 10;
 
     /// Stands for the end of a connection in the queue of frames, so that it follows the last one.
-private static final byte[] END_OF_CONNECTION = new byte[0];
+    private static final byte[] END_OF_CONNECTION = new byte[0];
 
-private final DurableHost host;
+    private final DurableHost host;
     private final LoopOptions options;
     private final Journal journal;
     private final JournalWriter journalWriter;
@@ -153,7 +153,12 @@ private final DurableHost host;
                 linksByPeer.put(peer.name, peerLinks.getLast());
             }
         }
-        backpressure = new Backpressure(peerLinks, toleratesLoss || setup.code().resetsConnections(), counters, options.reports());
+        backpressure =
+                new Backpressure(
+                        peerLinks,
+                        toleratesLoss || setup.code().resetsConnections(),
+                        counters,
+                        options.reports());
         serverFrameQueue =
                 new FrameQueue(
                         Integer.MAX_VALUE,
@@ -211,13 +216,15 @@ private final DurableHost host;
         }
     }
 
-@Override
-public void disconnected(HostName peer) {
-var peerLink = linksByPeer.get(peer);
-if (peerLink != null && host.setup().code().resetsConnections() && !serverFrameQueue.offer(peer, END_OF_CONNECTION)) {
-peerLink.onDisconnected();
-}
-}
+    @Override
+    public void disconnected(HostName peer) {
+        var peerLink = linksByPeer.get(peer);
+        if (peerLink != null
+                && host.setup().code().resetsConnections()
+                && !serverFrameQueue.offer(peer, END_OF_CONNECTION)) {
+            peerLink.onDisconnected();
+        }
+    }
 
     @Override
     public void received(HostName sender, byte[] frame) {
@@ -383,19 +390,25 @@ peerLink.onDisconnected();
             deliveredCount += deliverServerFrame(true);
         }
         counters.add(Count.PEER_PACKETS, deliveredCount);
-boolean hasDelivered = deliveredCount > 0;
-for (var peerLink : peerLinks) { hasDelivered |= !isPaused() && peerLink.deliverDueReset(); }
-return hasDelivered;
+        boolean hasDelivered = deliveredCount > 0;
+        for (var peerLink : peerLinks) {
+            hasDelivered |= !isPaused() && peerLink.deliverDueReset();
+        }
+        return hasDelivered;
     }
 
     /// Processes the next frame from a peer, and returns the number of messages delivered.
+    @SuppressWarnings("ReferenceEquality") // An empty frame from a peer is malformed.
     private int deliverServerFrame(boolean allowsSteps) {
         var frame = serverFrameQueue.remove();
         var peerLink = linksByPeer.get(frame.source());
         if (peerLink == null) {
             return 0;
         }
-if (frame.bytes() == END_OF_CONNECTION) { peerLink.onDisconnected(); return 0; }
+        if (frame.bytes() == END_OF_CONNECTION) {
+            peerLink.onDisconnected();
+            return 0;
+        }
         try {
             return peerLink.receive(
                     frame.bytes(),

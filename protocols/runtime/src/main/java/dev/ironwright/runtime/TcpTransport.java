@@ -431,11 +431,13 @@ public final class TcpTransport implements Transport, AutoCloseable {
         @Override
         public void onClosed(Connection connection, CloseReason reason, String detail) {
             var greeting = connection.peerGreeting();
-if (greeting != null && !isClient(greeting.sender()) && connection.equals(registry.findConnection(greeting.sender()))) {
-withRunner(hostRunner -> hostRunner.listener.disconnected(greeting.sender()));
-scheduleTurn();
-}
-registry.unregister(connection);
+            if (greeting != null
+                    && !isClient(greeting.sender())
+                    && connection.equals(registry.findConnection(greeting.sender()))) {
+                withRunner(hostRunner -> hostRunner.listener.disconnected(greeting.sender()));
+                scheduleTurn();
+            }
+            registry.unregister(connection);
             translations.remove(connection);
             datagrams.ifPresent(udpTransport -> udpTransport.removeRoute(connection));
             endpoint.countClose(reason);

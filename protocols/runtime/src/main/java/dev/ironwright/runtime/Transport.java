@@ -43,10 +43,10 @@ public interface Transport {
         void connected(HostName peer);
 
         /// Called after the last frame of a connection to a server that has closed, unless a new
-/// connection has already replaced it.
-default void disconnected(HostName peer) {}
+        /// connection has already replaced it.
+        default void disconnected(HostName peer) {}
 
-/// Handles a frame whose source the transport has verified.
+        /// Handles a frame whose source the transport has verified.
         void received(HostName sender, byte[] frame);
     }
 }

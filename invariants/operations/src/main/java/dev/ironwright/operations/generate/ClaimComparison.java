@@ -1,7 +1,7 @@
 package dev.ironwright.operations.generate;
 
-import dev.ironwright.protocols.Network;
 import dev.ironwright.operations.status.ClaimEvidence;
+import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Now;
 import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.ReadInbox;
@@ -93,7 +93,7 @@ record ClaimComparison(
             case CLIENT_COUNT -> exported.setup().serves() ? clientCountGap() : Optional.empty();
             case DUPLICATION -> duplicationGap();
             case LOSS -> lossGap();
-case RESETS -> resetGap();
+            case RESETS -> resetGap();
             case INBOXES -> inboxGap();
             // In a proof, a claim can read only the clocks of the Environment.
             case OUTAGES ->
@@ -244,17 +244,22 @@ case RESETS -> resetGap();
                 modelled.setup().network().loses()
                         || isUnlimited(modelled.setup().faults().drops());
         return gapIf(
-                exported.setup().handlesRetries() && exported.setup().toleratesLoss() && !isModelled,
+                exported.setup().handlesRetries()
+                        && exported.setup().toleratesLoss()
+                        && !isModelled,
                 "with handlingRetries, servers may drop any number of packets; use a lossy network,"
                         + " or prove the claim with Faults.drops");
     }
 
     private Optional<String> resetGap() {
-return gapIf(exported.setup().network() == Network.CONNECTIONS && !isUnlimited(modelled.setup().faults().resets()),
-"servers reset their connections any number of times; prove the claim with Faults.resets");
-}
+        return gapIf(
+                exported.setup().network() == Network.CONNECTIONS
+                        && !isUnlimited(modelled.setup().faults().resets()),
+                "servers reset their connections any number of times; prove the claim with"
+                        + " Faults.resets");
+    }
 
-private Optional<String> inboxGap() {
+    private Optional<String> inboxGap() {
         return serverActions()
                 .filter(it -> ReadInbox.class.isAssignableFrom(it.record()))
                 .findFirst()

@@ -53,8 +53,8 @@ enum ServerDifference {
             Network.UNORDERED Network.UNORDERED_LOSSY Network.ORDERED Network.ORDERED_LOSSY
             Faults.drops
             """),
-/// Connections are reset without limit, and each end notices that at its own time.
-RESETS("Network.CONNECTIONS Faults.resets"),
+    /// Connections are reset without limit, and each end notices that at its own time.
+    RESETS("Network.CONNECTIONS Faults.resets"),
 
     /// A server's inbox lacks the packets that have not arrived.
     INBOXES("ReadInbox"),

@@ -35,7 +35,7 @@ record ServerLimits(Instance instance) {
             }
         }
         boolean toleratesLoss = setup.toleratesLoss();
-if (hasPeers && !toleratesLoss && setup.network() != Network.CONNECTIONS) {
+        if (hasPeers && !toleratesLoss && setup.network() != Network.CONNECTIONS) {
             limits.add(
                     "accept requests once their queue for a server that is down is full: the model"
                             + " tolerates no loss");

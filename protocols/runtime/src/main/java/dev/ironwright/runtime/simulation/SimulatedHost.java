@@ -330,11 +330,13 @@ final class SimulatedHost implements SimulatedNetwork.Node, Transport {
         deliver(it -> it.connected(peer));
     }
 
-@Override
-public void disconnected(HostName peer) {
-// A turn draws a random delay, which would change the executions of other protocols' seeds.
-if (setup.code().resetsConnections()) { deliver(it -> it.disconnected(peer)); }
-}
+    @Override
+    public void disconnected(HostName peer) {
+        // A turn draws a random delay, which would change the executions of other protocols' seeds.
+        if (setup.code().resetsConnections()) {
+            deliver(it -> it.disconnected(peer));
+        }
+    }
 
     @Override
     public void received(HostName source, byte[] frame) {

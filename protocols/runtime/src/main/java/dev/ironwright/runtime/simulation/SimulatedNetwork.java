@@ -106,9 +106,14 @@ final class SimulatedNetwork {
                 channel.connectionGeneration++;
                 channel.isConnected = false;
             }
-for (var end : List.of(new Direction(firstHost, secondHost), new Direction(secondHost, firstHost))) {
-if (isUp(end.recipient)) { nodeOf(end.recipient).disconnected(end.sender); }
-}
+            for (var end :
+                    List.of(
+                            new Direction(firstHost, secondHost),
+                            new Direction(secondHost, firstHost))) {
+                if (isUp(end.recipient)) {
+                    nodeOf(end.recipient).disconnected(end.sender);
+                }
+            }
             connect(firstHost, secondHost);
         }
     }

@@ -146,8 +146,10 @@ final class ClassCollector {
             if (messageTypes.declaredRootInterface().isEmpty()) {
                 codeByClass.put(messageTypes.rootInterfaceName(), typeText.rootMessageInterface());
             }
-            if (messageTypes.hasReset()) { codeByClass.put(ConnectionReset.class.getSimpleName(), typeText.resetMessage()); }
-messageTypes.concreteTypes().stream()
+            if (messageTypes.hasReset()) {
+                codeByClass.put(ConnectionReset.class.getSimpleName(), typeText.resetMessage());
+            }
+            messageTypes.concreteTypes().stream()
                     .flatMap(type -> modelSource.outermost(type).stream())
                     .forEach(type -> typeNames.table().use(type.symbol()));
         }

@@ -1,14 +1,14 @@
 package dev.ironwright.protocols.generator.parts;
 
-import dev.ironwright.protocols.model.Model;
-import dev.ironwright.protocols.Network;
-import dev.ironwright.protocols.ConnectionReset;
 import com.google.common.reflect.TypeToken;
 
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.Message;
+import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.ModelSource;
 import dev.ironwright.protocols.generator.source.Symbol;
+import dev.ironwright.protocols.model.Model;
 
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -39,14 +39,24 @@ record MessageTypes(
                         .distinct()
                         .toList();
         boolean hasReset = receivesResets(modelSource.model());
-var concreteTypes = Stream.<Class<?>>concat(messageClasses.stream().filter(type -> type.isEnum() || !Modifier.isAbstract(type.getModifiers())), hasReset ? Stream.of(ConnectionReset.class) : Stream.empty()).toList();
+        var concreteTypes =
+                Stream.<Class<?>>concat(
+                                messageClasses.stream()
+                                        .filter(type ->
+                                                type.isEnum()
+                                                        || !Modifier.isAbstract(
+                                                                type.getModifiers())),
+                                hasReset ? Stream.of(ConnectionReset.class) : Stream.empty())
+                        .toList();
         var directSubtypes =
                 messageClasses.stream()
                         .filter(MessageTypes::isOutermostClosedType)
                         .flatMap(type -> modelSource.find(type).stream())
                         .toList();
         // The model's own interface cannot permit the library's message.
-var hasSealedRoot = !hasReset && directSubtypes.size() == 1
+        var hasSealedRoot =
+                !hasReset
+                        && directSubtypes.size() == 1
                         && directSubtypes.getFirst().type().isSealed()
                         && !directSubtypes.getFirst().type().isEnum()
                         && modelSource.types().contains(directSubtypes.getFirst());
@@ -64,14 +74,19 @@ var hasSealedRoot = !hasReset && directSubtypes.size() == 1
     }
 
     private static boolean receivesResets(Model model) {
-var types = model.actions().stream().flatMap(it -> it.message().stream()).toList();
-return types.contains(ConnectionReset.class) || types.contains(Message.class) && model.within(Map.of(), Optional.empty()).setup().network() == Network.CONNECTIONS;
-}
+        var types = model.actions().stream().flatMap(it -> it.message().stream()).toList();
+        return types.contains(ConnectionReset.class)
+                || types.contains(Message.class)
+                        && model.within(Map.of(), Optional.empty()).setup().network()
+                                == Network.CONNECTIONS;
+    }
 
-/// Returns whether the export has a copy of [ConnectionReset], as one of its messages.
-boolean hasReset() { return concreteTypes.contains(ConnectionReset.class); }
+    /// Returns whether the export has a copy of [ConnectionReset], as one of its messages.
+    boolean hasReset() {
+        return concreteTypes.contains(ConnectionReset.class);
+    }
 
-private static String unusedRootName(ModelSource modelSource) {
+    private static String unusedRootName(ModelSource modelSource) {
         var protocolName = modelSource.protocol().name();
         return Stream.of(
                         protocolName + "Message",

@@ -115,7 +115,9 @@ record ProjectLayout(
 
     /// Returns the canonical generated name of a model class at any nesting depth.
     Optional<String> qualifiedName(Class<?> type) {
-if (type == ConnectionReset.class) { return Optional.of(basePackage + "." + type.getSimpleName()); }
+        if (type == ConnectionReset.class) {
+            return Optional.of(basePackage + "." + type.getSimpleName());
+        }
         var declaration = findDeclaration(modelSource, type);
         if (declaration.isPresent()) {
             return Optional.of(qualifiedName(declaration.get()));

@@ -414,8 +414,10 @@ public final class Projects {
                         name, layout.basePackage() + "." + role.host() + "$" + role.stateType());
             }
         }
-        if (classCollector.messages().hasReset()) { addTypeMapping(ConnectionReset.class, generatedTypeNames); }
-return generatedTypeNames;
+        if (classCollector.messages().hasReset()) {
+            addTypeMapping(ConnectionReset.class, generatedTypeNames);
+        }
+        return generatedTypeNames;
     }
 
     private void addTypeMapping(Class<?> type, Map<String, String> generatedTypeNames) {

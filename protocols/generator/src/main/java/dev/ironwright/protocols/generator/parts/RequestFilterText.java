@@ -25,10 +25,10 @@ record RequestFilterText(ProjectLayout layout, MessageTypes messageTypes, Setup 
                         .map(clients -> isInstance("message", clients.request()))
                         .or(() -> setup.programs().map(this::conversationCondition))
                         .orElse("false");
-if (messageTypes.hasReset() && setup.serves()) {
-// The runtime reports a gap in a client's stream in that client's name.
-condition += " || " + isInstance("message", ConnectionReset.class);
-}
+        if (messageTypes.hasReset() && setup.serves()) {
+            // The runtime reports a gap in a client's stream in that client's name.
+            condition += " || " + isInstance("message", ConnectionReset.class);
+        }
         return """
         @Override
         protected boolean isRequest(%s message) {

@@ -1,11 +1,11 @@
 package dev.ironwright.protocols.generator.parts;
 
-import dev.ironwright.protocols.ConnectionReset;
-import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.Clients;
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.KeyValueService;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Programs;
+import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.Escapes;
 import dev.ironwright.protocols.generator.source.Indent;
@@ -72,7 +72,7 @@ record ServerMainFile(
         memberTexts.addAll(
                 new ClientPolicyText(instance.setup(), settableBounds()).overrideMethods());
         repeatsRequestMethodCode().ifPresent(memberTexts::add);
-memberTexts.addAll(resetMethodsCode());
+        memberTexts.addAll(resetMethodsCode());
         memberTexts.add(hostFactoryMethods());
         memberTexts.add(boundsMethodCode());
         memberTexts.add(canonicalParameterMethodCode());
@@ -164,7 +164,7 @@ memberTexts.addAll(resetMethodsCode());
     }
 
     private String metadataMethods() {
-        
+
         return """
         @Override
         public String protocol() {
@@ -196,7 +196,8 @@ memberTexts.addAll(resetMethodsCode());
                         serverRoles().stream()
                                 .map(role -> "\"" + roleName(role) + "\"")
                                 .collect(Collectors.joining(", ")),
-                        instance.setup().toleratesLoss(), instance.setup().network().ordered());
+                        instance.setup().toleratesLoss(),
+                        instance.setup().network().ordered());
     }
 
     /// The code digest omits this method. It must have no lambda, which the digest would cover.
@@ -464,12 +465,21 @@ memberTexts.addAll(resetMethodsCode());
                         methodBody);
     }
 
-private List<String> resetMethodsCode() {
-if (instance.setup().network() != Network.CONNECTIONS) { return List.of(); }
-var declaration = "@Override\npublic boolean resetsConnections() {\n    return true;\n}";
-var condition = serverRoles().stream().filter(this::receivesResets).map(role -> "role.equals(\"%s\")".formatted(roleName(role))).collect(Collectors.joining(" || "));
-if (condition.isEmpty()) { return List.of(declaration); }
-return List.of(declaration,
+    private List<String> resetMethodsCode() {
+        if (instance.setup().network() != Network.CONNECTIONS) {
+            return List.of();
+        }
+        var declaration = "@Override\npublic boolean resetsConnections() {\n    return true;\n}";
+        var condition =
+                serverRoles().stream()
+                        .filter(this::receivesResets)
+                        .map(role -> "role.equals(\"%s\")".formatted(roleName(role)))
+                        .collect(Collectors.joining(" || "));
+        if (condition.isEmpty()) {
+            return List.of(declaration);
+        }
+        return List.of(
+                declaration,
                 """
                 @Override
                 public %1$s<byte[]> connectionReset(String role) {
@@ -477,11 +487,18 @@ return List.of(declaration,
                             ? %1$s.of(%3$s.encode(new ConnectionReset()))
                             : %1$s.empty();
                 }\
-                """.formatted(layout.javaUtilName("Optional"), condition, CodecFile.className(layout)));
-}
+                """
+                        .formatted(
+                                layout.javaUtilName("Optional"),
+                                condition,
+                                CodecFile.className(layout)));
+    }
 
-private boolean receivesResets(Role role) {
-return instance.model().actions().stream().filter(it -> it.state().isAssignableFrom(role.state().type()) && Receive.class.isAssignableFrom(it.record()))
-.anyMatch(it -> it.message().orElseThrow().isAssignableFrom(ConnectionReset.class));
-}
+    private boolean receivesResets(Role role) {
+        return instance.model().actions().stream()
+                .filter(it ->
+                        it.state().isAssignableFrom(role.state().type())
+                                && Receive.class.isAssignableFrom(it.record()))
+                .anyMatch(it -> it.message().orElseThrow().isAssignableFrom(ConnectionReset.class));
+    }
 }

@@ -1,6 +1,5 @@
 package dev.ironwright.protocols.generator.parts;
 
-import dev.ironwright.protocols.ConnectionReset;
 import com.github.javaparser.ast.Modifier;
 import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.body.BodyDeclaration;
@@ -9,6 +8,7 @@ import com.github.javaparser.ast.body.ConstructorDeclaration;
 import com.github.javaparser.ast.comments.Comment;
 import com.github.javaparser.ast.expr.SimpleName;
 
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.generator.internal.tokens.Tokens;
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.Edits;
@@ -45,10 +45,11 @@ record TypeDeclarationCopier(
     }
 
     String resetMessage() {
-return "/// Reports that packets from and to its sender may have been lost.\npublic record ConnectionReset() implements %s {}".formatted(messageTypes.rootInterfaceName());
-}
+        return "/// Reports that packets from and to its sender may have been lost.\npublic record ConnectionReset() implements %s {}"
+                .formatted(messageTypes.rootInterfaceName());
+    }
 
-/// Generates the sealed interface of all messages, for a model that declares none.
+    /// Generates the sealed interface of all messages, for a model that declares none.
     String rootMessageInterface() {
         var nestedSubtypes = packageLayout.nestedSubtypes(messageTypes.rootInterfaceName());
         var topLevelSubtypes =
@@ -56,8 +57,13 @@ return "/// Reports that packets from and to its sender may have been lost.\npub
                         .filter(type -> !nestedSubtypes.contains(type))
                         .toList();
         var permitsClause =
-                topLevelSubtypes.isEmpty() && !messageTypes.hasReset() ? ""
-                        : Stream.<Class<?>>concat(messageTypes.directSubtypes().stream().map(Declared::type), messageTypes.concreteTypes().stream().filter(ConnectionReset.class::equals)).map(packageLayout::relativeName)
+                topLevelSubtypes.isEmpty() && !messageTypes.hasReset()
+                        ? ""
+                        : Stream.<Class<?>>concat(
+                                        messageTypes.directSubtypes().stream().map(Declared::type),
+                                        messageTypes.concreteTypes().stream()
+                                                .filter(ConnectionReset.class::equals))
+                                .map(packageLayout::relativeName)
                                 .collect(Collectors.joining(", ", " permits ", ""));
         return "/// The messages of the protocol.\npublic sealed interface "
                 + withNestedSubtypes(

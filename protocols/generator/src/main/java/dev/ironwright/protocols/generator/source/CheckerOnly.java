@@ -1,6 +1,5 @@
 package dev.ironwright.protocols.generator.source;
 
-import dev.ironwright.protocols.ConnectionReset;
 import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.body.BodyDeclaration;
 import com.github.javaparser.ast.body.ConstructorDeclaration;
@@ -9,6 +8,8 @@ import com.github.javaparser.ast.body.Parameter;
 import com.github.javaparser.ast.body.TypeDeclaration;
 import com.github.javaparser.ast.expr.AnnotationExpr;
 import com.github.javaparser.ast.type.ClassOrInterfaceType;
+
+import dev.ironwright.protocols.ConnectionReset;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -42,7 +43,9 @@ public final class CheckerOnly {
                         || topLevelType.isApi("Copyable")
                         || AVAILABLE_PACKAGES.stream().anyMatch(name::startsWith)
                         || symbol.withOwners()
-                                .anyMatch(owner -> SupportTypes.replacing(owner).isPresent() || owner.is(ConnectionReset.class));
+                                .anyMatch(owner ->
+                                        SupportTypes.replacing(owner).isPresent()
+                                                || owner.is(ConnectionReset.class));
         return isAvailable ? Optional.empty() : Optional.of(topLevelType);
     }
 

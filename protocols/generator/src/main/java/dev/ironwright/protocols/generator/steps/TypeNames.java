@@ -1,6 +1,5 @@
 package dev.ironwright.protocols.generator.steps;
 
-import dev.ironwright.protocols.ConnectionReset;
 import com.github.javaparser.ast.Modifier;
 import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.body.BodyDeclaration;
@@ -17,6 +16,7 @@ import com.github.javaparser.ast.expr.ThisExpr;
 import com.github.javaparser.ast.stmt.SwitchEntry;
 import com.github.javaparser.ast.type.ClassOrInterfaceType;
 
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.generator.source.CheckerOnly;
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.Edits;
@@ -364,7 +364,8 @@ public final class TypeNames implements Edits.Rule {
         return !model.isHome(type)
                 && model.type(type).isEmpty()
                 && roleOfRecord(type).isEmpty()
-                && SupportTypes.replacing(type).isEmpty() && !type.is(ConnectionReset.class)
+                && SupportTypes.replacing(type).isEmpty()
+                && !type.is(ConnectionReset.class)
                 && CheckerOnly.cause(type).isEmpty();
     }
 
@@ -395,9 +396,10 @@ public final class TypeNames implements Edits.Rule {
                                     .isPresent();
             return isHost ? role.get().host() : state(role.get());
         }
-        if (type.is(ConnectionReset.class)) { return type.name(); // It is copied into the package of the messages.
-}
-type.withOwners().forEach(table::use);
+        if (type.is(ConnectionReset.class)) {
+            return type.name(); // It is copied into the package of the messages.
+        }
+        type.withOwners().forEach(table::use);
         return SupportTypes.replacing(type)
                 .map(this::runtime)
                 .or(() -> model.type(type).map(movedType -> movedTypeName(movedType, location)))

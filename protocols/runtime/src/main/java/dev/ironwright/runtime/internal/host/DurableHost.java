@@ -47,7 +47,7 @@ public final class DurableHost {
 
     private static final byte[] RESET = new byte[0];
 
-private final HostSetup setup;
+    private final HostSetup setup;
     private final List<Peer> allPeers = new ArrayList<>();
     private final Map<HostName, Peer> peersByName = new HashMap<>();
     private final Peer selfPeer;
@@ -190,35 +190,43 @@ private final HostSetup setup;
     }
 
     /// Returns whether a message between servers stands for a reset connection. No codec writes an
-/// empty message, so a reset needs no tag, and the messages of a model need not include one.
-static boolean isReset(byte[] message) { return message.length == 0; }
+    /// empty message, so a reset needs no tag, and the messages of a model need not include one.
+    static boolean isReset(byte[] message) {
+        return message.length == 0;
+    }
 
-/// Delivers a reset after the peer's messages so far. Returns false if the host ignores resets.
-boolean receiveReset(Peer peer) {
-if (setup.code().connectionReset(setup.self().role()).isEmpty()) { return false; }
-var reception = tryDeliver(peer.name, RESET);
-assert reception != Reception.MALFORMED : "the host cannot decode its own reset";
-appendRecord(JournalRecordType.RESET_RECEIVED, peer);
-if (reception == Reception.SKIPPED) { deferredPackets.add(peer.name, RESET, timeMillis); }
-return true;
-}
+    /// Delivers a reset after the peer's messages so far. Returns false if the host ignores resets.
+    boolean receiveReset(Peer peer) {
+        if (setup.code().connectionReset(setup.self().role()).isEmpty()) {
+            return false;
+        }
+        var reception = tryDeliver(peer.name, RESET);
+        assert reception != Reception.MALFORMED : "the host cannot decode its own reset";
+        appendRecord(JournalRecordType.RESET_RECEIVED, peer);
+        if (reception == Reception.SKIPPED) {
+            deferredPackets.add(peer.name, RESET, timeMillis);
+        }
+        return true;
+    }
 
-/// Queues a reset after the messages to the peer so far.
-void sendReset(Peer peer) {
-appendRecord(JournalRecordType.RESET_SENT, peer);
-peer.outbox.add(RESET);
-}
+    /// Queues a reset after the messages to the peer so far.
+    void sendReset(Peer peer) {
+        appendRecord(JournalRecordType.RESET_SENT, peer);
+        peer.outbox.add(RESET);
+    }
 
-/// Drops the deferred packets of a peer, and returns their count.
-int dropDeferredFrom(Peer peer) {
-int countBefore = deferredPackets.size();
-for (int deferredIndex = countBefore - 1; deferredIndex >= 0; deferredIndex--) {
-if (deferredPackets.get(deferredIndex).source.equals(peer.name)) { dropDeferred(deferredIndex); }
-}
-return countBefore - deferredPackets.size();
-}
+    /// Drops the deferred packets of a peer, and returns their count.
+    int dropDeferredFrom(Peer peer) {
+        int countBefore = deferredPackets.size();
+        for (int deferredIndex = countBefore - 1; deferredIndex >= 0; deferredIndex--) {
+            if (deferredPackets.get(deferredIndex).source.equals(peer.name)) {
+                dropDeferred(deferredIndex);
+            }
+        }
+        return countBefore - deferredPackets.size();
+    }
 
-private Reception tryDeliver(HostName source, byte[] message) {
+    private Reception tryDeliver(HostName source, byte[] message) {
         // A session orders its own messages, and its acknowledgements must not wait behind them.
         boolean isSessionFrame =
                 host instanceof SessionHost
@@ -245,13 +253,16 @@ private Reception tryDeliver(HostName source, byte[] message) {
 
     private Reception offer(HostName source, byte[] message) {
         hasRequestFailed = false;
-var packet = message;
-if (isReset(message) && setup.code().resetsConnections() && peer(source) != null) {
-var reset = setup.code().connectionReset(setup.self().role());
-if (reset.isEmpty()) { return Reception.TAKEN; }
-packet = reset.get();
-}
-try { var reception = host.receive(source, packet, time.beginStep());
+        var packet = message;
+        if (isReset(message) && setup.code().resetsConnections() && peer(source) != null) {
+            var reset = setup.code().connectionReset(setup.self().role());
+            if (reset.isEmpty()) {
+                return Reception.TAKEN;
+            }
+            packet = reset.get();
+        }
+        try {
+            var reception = host.receive(source, packet, time.beginStep());
             spare.checkStep();
             return reception;
         } catch (RequestFailedException e) {
@@ -431,11 +442,11 @@ try { var reception = host.receive(source, packet, time.beginStep());
     void admitIncarnation(Peer peer, long incarnation) {
         appendRecord(JournalRecordType.ADMITTED, peer).putLong(incarnation);
         if (setup.code().resetsConnections()) {
-// The rest of the old stream would reach the new incarnation without its beginning.
-peer.outbox.removeBefore(peer.outbox.endSequence());
-peer.outbox.add(RESET);
-}
-peer.resetForIncarnation(incarnation);
+            // The rest of the old stream would reach the new incarnation without its beginning.
+            peer.outbox.removeBefore(peer.outbox.endSequence());
+            peer.outbox.add(RESET);
+        }
+        peer.resetForIncarnation(incarnation);
     }
 
     /// Discards the messages up to this number, which the peer has persisted.
@@ -522,7 +533,7 @@ peer.resetForIncarnation(incarnation);
     /// Admits only this incarnation of a peer, and discards the packets from and to its
     /// predecessor.
     public void fencePeer(Peer peer, long incarnation) {
-var _ = dropDeferredFrom(peer);
+        var _ = dropDeferredFrom(peer);
         if (setup.code().toleratesLoss()) {
             dropQueuedBefore(peer, peer.outbox.endSequence());
         }

@@ -1,7 +1,5 @@
 package dev.ironwright.runtime.internal.host;
 
-import java.util.Comparator;
-import java.util.HashMap;
 import dev.ironwright.runtime.Counters;
 import dev.ironwright.runtime.Counters.Count;
 import dev.ironwright.runtime.Host.Reception;
@@ -11,6 +9,8 @@ import dev.ironwright.runtime.HostStoppedException;
 import dev.ironwright.runtime.LoopOptions;
 import dev.ironwright.runtime.internal.status.WarningSink;
 
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
@@ -154,8 +154,10 @@ public final class HostActionRunner {
                     i++;
                 }
             }
-            if (hostCode.resetsConnections()) { resetBlockedConnections(); }
-if (deferredPackets.totalBytes() > options.bytesPerPeer()) {
+            if (hostCode.resetsConnections()) {
+                resetBlockedConnections();
+            }
+            if (deferredPackets.totalBytes() > options.bytesPerPeer()) {
                 throw new HostStoppedException(
                         ("no action accepts %s queued packets, whose %s bytes exceed the limit of"
                              + " %s. The protocol does not tolerate loss, so add an action that"
@@ -174,21 +176,30 @@ if (deferredPackets.totalBytes() > options.bytesPerPeer()) {
         }
     }
 
-/// Drops the streams that hold the most deferred bytes until the rest fits, and reports each
-/// loss to both ends.
-private void resetBlockedConnections() {
-var deferredPackets = host.deferredPackets;
-if (deferredPackets.totalBytes() <= options.bytesPerPeer()) { return; }
-var bytesBySource = new HashMap<HostName, Long>();
-deferredPackets.allPackets().forEach(it -> bytesBySource.merge(it.source, (long) it.message.length, Long::sum));
-var blockedPeers = host.peers().stream().filter(it -> it != host.selfPeer() && bytesBySource.containsKey(it.name))
-.sorted(Comparator.comparingLong(it -> -bytesBySource.getOrDefault(it.name, 0L))).toList();
-for (var peer : blockedPeers) {
-if (deferredPackets.totalBytes() > options.bytesPerPeer()) {
-counters.add(Count.SKIPPED_FORGOTTEN, host.dropDeferredFrom(peer));
-host.sendReset(peer);
-var _ = host.receiveReset(peer);
-}
-}
-}
+    /// Drops the streams that hold the most deferred bytes until the rest fits, and reports each
+    /// loss to both ends.
+    private void resetBlockedConnections() {
+        var deferredPackets = host.deferredPackets;
+        if (deferredPackets.totalBytes() <= options.bytesPerPeer()) {
+            return;
+        }
+        var bytesBySource = new HashMap<HostName, Long>();
+        deferredPackets
+                .allPackets()
+                .forEach(it -> bytesBySource.merge(it.source, (long) it.message.length, Long::sum));
+        var blockedPeers =
+                host.peers().stream()
+                        .filter(it -> it != host.selfPeer() && bytesBySource.containsKey(it.name))
+                        .sorted(
+                                Comparator.comparingLong(
+                                        it -> -bytesBySource.getOrDefault(it.name, 0L)))
+                        .toList();
+        for (var peer : blockedPeers) {
+            if (deferredPackets.totalBytes() > options.bytesPerPeer()) {
+                counters.add(Count.SKIPPED_FORGOTTEN, host.dropDeferredFrom(peer));
+                host.sendReset(peer);
+                var _ = host.receiveReset(peer);
+            }
+        }
+    }
 }

@@ -52,11 +52,11 @@ enum JournalRecordType {
     /// Variant: the host, which had taken no step, started again in this initial state.
     INITIAL_CHOICE(26),
 
-/// Server: a reset of the connection to it was delivered or deferred.
-RESET_RECEIVED(27),
+    /// Server: a reset of the connection to it was delivered or deferred.
+    RESET_RECEIVED(27),
 
-/// Server: a reset was queued for it.
-RESET_SENT(28),
+    /// Server: a reset was queued for it.
+    RESET_SENT(28),
     /// 4 bytes: the digest of the messages sent during this frame.
     OUTPUT_DIGEST(30),
     /// 4 bytes: the digest of the host's state.

@@ -255,8 +255,8 @@ final class JournalReplayer implements Journal.Replay {
             case RESTORATION -> durableHost.time.update(Restoration.read(in));
             case SUPERSEDED -> durableHost.replaceUnsentWithNewest(readPeer(in), in.readVarLong());
             case RESET_RECEIVED -> requireEqual(true, durableHost.receiveReset(readPeer(in)));
-case RESET_SENT -> durableHost.sendReset(readPeer(in));
-case SENT -> requireEqual(in.readVarLong(), durableHost.sentMessageCount);
+            case RESET_SENT -> durableHost.sendReset(readPeer(in));
+            case SENT -> requireEqual(in.readVarLong(), durableHost.sentMessageCount);
         }
     }
 

@@ -56,35 +56,42 @@ public final class PeerBacklog {
 
     /// Drops the messages that do not fit, and returns their count.
     public long dropOverflow() {
-var _ = endOverflowIfDrained();
-startOverflowIfFull();
-long droppedCount = Math.max(0, peer.outbox.endSequence() - 1 - overflowSequence);
-if (droppedCount > 0) { host.replaceUnsentWithNewest(peer, overflowSequence); }
-return droppedCount;
-}
+        var _ = endOverflowIfDrained();
+        startOverflowIfFull();
+        long droppedCount = Math.max(0, peer.outbox.endSequence() - 1 - overflowSequence);
+        if (droppedCount > 0) {
+            host.replaceUnsentWithNewest(peer, overflowSequence);
+        }
+        return droppedCount;
+    }
 
-/// Replaces the messages that do not fit with one reset, and returns their count.
-long replaceOverflowWithReset() {
-startOverflowIfFull();
-var outbox = peer.outbox;
-if (outbox.endSequence() <= overflowSequence) { return 0; }
-boolean hasReset = DurableHost.isReset(outbox.get(overflowSequence));
-long droppedCount = outbox.endSequence() - overflowSequence - (hasReset ? 1 : 0);
-if (droppedCount > 0) {
-host.sendReset(peer);
-host.replaceUnsentWithNewest(peer, overflowSequence);
-}
-return droppedCount;
-}
+    /// Replaces the messages that do not fit with one reset, and returns their count.
+    long replaceOverflowWithReset() {
+        startOverflowIfFull();
+        var outbox = peer.outbox;
+        if (outbox.endSequence() <= overflowSequence) {
+            return 0;
+        }
+        boolean hasReset = DurableHost.isReset(outbox.get(overflowSequence));
+        long droppedCount = outbox.endSequence() - overflowSequence - (hasReset ? 1 : 0);
+        if (droppedCount > 0) {
+            host.sendReset(peer);
+            host.replaceUnsentWithNewest(peer, overflowSequence);
+        }
+        return droppedCount;
+    }
 
-/// Ends an overflow once the peer has all earlier messages. Returns true if it did.
-boolean endOverflowIfDrained() {
-if (peer.outbox.firstSequence() < overflowSequence) { return false; }
-overflowSequence = NO_OVERFLOW;
-return true;
-}
+    /// Ends an overflow once the peer has all earlier messages. Returns true if it did.
+    boolean endOverflowIfDrained() {
+        if (peer.outbox.firstSequence() < overflowSequence) {
+            return false;
+        }
+        overflowSequence = NO_OVERFLOW;
+        return true;
+    }
 
-private void startOverflowIfFull() { var outbox = peer.outbox;
+    private void startOverflowIfFull() {
+        var outbox = peer.outbox;
         if (overflowSequence == NO_OVERFLOW && exceedsLimit(1)) {
             overflowSequence = outbox.endSequence();
             for (long queuedBytes = outbox.bytesExcludingOldest();
@@ -93,6 +100,5 @@ private void startOverflowIfFull() { var outbox = peer.outbox;
                 queuedBytes -= Outbox.memoryBytes(outbox.get(overflowSequence));
             }
         }
-        
     }
 }

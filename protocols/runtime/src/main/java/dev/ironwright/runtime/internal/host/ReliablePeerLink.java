@@ -91,14 +91,14 @@ public final class ReliablePeerLink {
     /// Whether the peer has requested retransmission of the oldest messages.
     private boolean retransmitRequested;
 
-/// Whether the host must receive a reset before the peer's next message. A crash may lose
-/// this flag, because every restart sets it.
-private boolean isResetDue;
+    /// Whether the host must receive a reset before the peer's next message. A crash may lose
+    /// this flag, because every restart sets it.
+    private boolean isResetDue;
 
-/// Whether the next handshake replaces an earlier connection, and whether one is open.
-private boolean hasMetPeer;
+    /// Whether the next handshake replaces an earlier connection, and whether one is open.
+    private boolean hasMetPeer;
 
-private boolean isOpen;
+    private boolean isOpen;
 
     public ReliablePeerLink(
             DurableHost host,
@@ -114,8 +114,8 @@ private boolean isOpen;
         this.timeout = timeout;
         backlog = new PeerBacklog(host, peer, capacityBytes);
         chunkedTransfer = new ChunkedTransfer(capacityBytes);
-hasMetPeer = peer.incarnation != 0;
-isResetDue = hasMetPeer;
+        hasMetPeer = peer.incarnation != 0;
+        isResetDue = hasMetPeer;
     }
 
     public Peer peer() {
@@ -138,7 +138,7 @@ isResetDue = hasMetPeer;
     /// Switches to a new incarnation of the peer. Frames of the old one are ignored from now on.
     public void switchToIncarnation(long incarnation) {
         host.fencePeer(peer, incarnation);
-isResetDue = true;
+        isResetDue = true;
         backlog.reset();
         chunkedTransfer.discardPartialMessage();
         rewindToOldestUnacked();
@@ -153,27 +153,31 @@ isResetDue = true;
     }
 
     /// Notes that a connection has closed, after its last frame was processed.
-public void onDisconnected() {
-isResetDue |= isOpen;
-isOpen = false;
-}
+    public void onDisconnected() {
+        isResetDue |= isOpen;
+        isOpen = false;
+    }
 
-/// Delivers the reset that the host is owed, if any. Returns true if it did.
-public boolean deliverDueReset() {
-if (!isResetDue) { return false; }
-isResetDue = false;
-return host.receiveReset(peer);
-}
+    /// Delivers the reset that the host is owed, if any. Returns true if it did.
+    public boolean deliverDueReset() {
+        if (!isResetDue) {
+            return false;
+        }
+        isResetDue = false;
+        return host.receiveReset(peer);
+    }
 
-/// Drops the queued messages that do not fit, and returns their count.
-long dropOverflow() {
-if (!host.setup().code().resetsConnections()) { return backlog.dropOverflow(); }
-// An earlier reset would make the host resend into a queue that still drops.
-isResetDue |= backlog.endOverflowIfDrained();
-return backlog.replaceOverflowWithReset();
-}
+    /// Drops the queued messages that do not fit, and returns their count.
+    long dropOverflow() {
+        if (!host.setup().code().resetsConnections()) {
+            return backlog.dropOverflow();
+        }
+        // An earlier reset would make the host resend into a queue that still drops.
+        isResetDue |= backlog.endOverflowIfDrained();
+        return backlog.replaceOverflowWithReset();
+    }
 
-/// Processes a frame and delivers its messages to the host.
+    /// Processes a frame and delivers its messages to the host.
     ///
     /// @param acceptsMessages false to ignore the messages, which the peer then retransmits
     /// @return the number of messages delivered
@@ -197,7 +201,7 @@ return backlog.replaceOverflowWithReset();
             } else if (frameType == CHUNK_PROGRESS_FRAME) {
                 chunkedTransfer.acknowledge(in.readVarLong(), in.readVarInt());
             } else if (acceptsMessages) {
-var _ = deliverDueReset();
+                var _ = deliverDueReset();
                 return frameType == CHUNK_FRAME
                         ? receiveChunk(in)
                         : receiveMessages(in, frameType == MESSAGES_AFTER_LOSS_FRAME, frame.length);
@@ -213,10 +217,11 @@ var _ = deliverDueReset();
                 backlog.reset();
                 chunkedTransfer.discardPartialMessage();
             }
-            isResetDue |= hasMetPeer || knownIncarnation != 0 && knownIncarnation != peer.incarnation;
-hasMetPeer = true;
-isOpen = true;
-handleAcknowledgement(hello.lastReceivedSequence());
+            isResetDue |=
+                    hasMetPeer || knownIncarnation != 0 && knownIncarnation != peer.incarnation;
+            hasMetPeer = true;
+            isOpen = true;
+            handleAcknowledgement(hello.lastReceivedSequence());
             rewindToOldestUnacked();
         }
     }

@@ -81,21 +81,22 @@ final class SessionChannel {
     }
 
     /// Returns whether the sender has given up messages that follow a delivered one. Earlier losses
-/// cannot be detected, because a sender may start at any number.
-boolean withdrawsMessages(SessionFrame frame) {
-return lastReceivedSequence > 0 && frame.oldestRetainedSequence() > lastReceivedSequence + 1;
-}
+    /// cannot be detected, because a sender may start at any number.
+    boolean withdrawsMessages(SessionFrame frame) {
+        return lastReceivedSequence > 0
+                && frame.oldestRetainedSequence() > lastReceivedSequence + 1;
+    }
 
-void skipWithdrawn(SessionFrame frame) {
-lastReceivedSequence = Math.max(lastReceivedSequence, frame.oldestRetainedSequence() - 1);
-}
+    void skipWithdrawn(SessionFrame frame) {
+        lastReceivedSequence = Math.max(lastReceivedSequence, frame.oldestRetainedSequence() - 1);
+    }
 
-/// Records a frame, and its message as delivered.
+    /// Records a frame, and its message as delivered.
     ///
     /// @return whether a separate acknowledgement is due
     boolean recordReceived(SessionFrame frame) {
         outbox.removeBefore(frame.lastAckedSequence() + 1);
-skipWithdrawn(frame);
+        skipWithdrawn(frame);
         outOfOrderSequences.add(frame.sequenceNumber());
         while (!outOfOrderSequences.isEmpty()
                 && outOfOrderSequences.first() <= lastReceivedSequence + 1) {

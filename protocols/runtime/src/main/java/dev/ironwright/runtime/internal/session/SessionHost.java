@@ -42,8 +42,9 @@ public final class SessionHost implements Host {
     private final Map<String, String> parameters;
     private final Host innerHost;
 
-/// The message that tells the host of a client's withdrawn messages, if it has an action for it.
-private final Optional<byte[]> reset;
+    /// The message that tells the host of a client's withdrawn messages, if it has an action for it.
+    private final Optional<byte[]> reset;
+
     private final Map<HostName, SessionChannel> channelsByClient = new TreeMap<>();
 
     /// The clients whose registration is current.
@@ -60,8 +61,12 @@ private final Optional<byte[]> reset;
     private long replyCount;
 
     public SessionHost(
-            HostCode code, HostName self, List<HostName> servers, Map<String, String> parameters, Host innerHost) {
-reset = code.connectionReset(self.role());
+            HostCode code,
+            HostName self,
+            List<HostName> servers,
+            Map<String, String> parameters,
+            Host innerHost) {
+        reset = code.connectionReset(self.role());
         this.code = code;
         this.servers = servers;
         this.parameters = parameters;
@@ -223,12 +228,14 @@ reset = code.connectionReset(self.role());
     private Reception receiveFrame(HostName client, SessionFrame frame, long nowMillis) {
         var channel = channelTo(client);
         if (reset.isPresent() && channel.withdrawsMessages(frame)) {
-// One packet takes one step, so the frame's own message waits for its retransmission.
-var reception = deliver(client, reset.get(), nowMillis);
-if (reception == Reception.TAKEN) { channel.skipWithdrawn(frame); }
-return reception;
-}
-if (channel.isNewMessage(frame)) {
+            // One packet takes one step, so the frame's own message waits for its retransmission.
+            var reception = deliver(client, reset.get(), nowMillis);
+            if (reception == Reception.TAKEN) {
+                channel.skipWithdrawn(frame);
+            }
+            return reception;
+        }
+        if (channel.isNewMessage(frame)) {
             var reception =
                     code.ordered() && channel.followsGap(frame)
                             ? Reception.SKIPPED

@@ -1,8 +1,8 @@
 package dev.ironwright.protocols.generator.internal.equivalence;
 
-import dev.ironwright.protocols.ConnectionReset;
 import com.google.common.base.Suppliers;
 
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.loader.internal.instrument.ModelClassLoader;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.runtime.internal.host.ModelConditions;
@@ -101,7 +101,8 @@ final class Correspondence {
 
     /// A built-in model was rewritten when it was built, and has no class files of its own.
     private boolean isInModel(String name) {
-        return modelFiles.containsKey(name) || name.equals(ConnectionReset.class.getName())
+        return modelFiles.containsKey(name)
+                || name.equals(ConnectionReset.class.getName())
                 || name.startsWith("dev.ironwright.samples.")
                 || (modelFiles.isEmpty()
                         && name.startsWith(protocol.type().getPackageName() + "."));
