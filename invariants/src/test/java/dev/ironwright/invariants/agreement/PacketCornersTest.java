@@ -292,7 +292,7 @@ class PacketCornersTest {
         assertEquals(network.ordered() ? List.of("ReadsTheLast") : List.of(), found.unreached());
         var instance = Model.of(Diary.class).within(Map.of(), Optional.of(network));
         assertEquals(
-                network == Network.ORDERED ? List.of("ReadsTheLast") : List.of(),
+                network.ordered() && !network.loses() ? List.of("ReadsTheLast") : List.of(),
                 Agreement.on(instance, Plan.DEFAULT.withDeadlock(false)).unreached());
     }
 
