@@ -62,6 +62,9 @@ class SetSearchSamplesTest {
         var instance = instance(Loader.load(name));
         var explicit = SeededBugsTest.check(instance, Plan.DEFAULT);
         for (var plan : plans) {
+            if (isRejected(instance, plan)) {
+                continue;
+            }
             var report = SeededBugsTest.check(instance, plan);
 
             assertEquals(
@@ -72,6 +75,10 @@ class SetSearchSamplesTest {
             }
             SymmetricSamplesTest.assertTracesAreValid(report);
         }
+    }
+
+    private static boolean isRejected(Instance instance, Plan plan) {
+        return plan.order() == Order.SYMBOLIC && instance.setup().breaksConnections();
     }
 
     static Stream<String> variants() {
@@ -94,6 +101,9 @@ class SetSearchSamplesTest {
 
     private static void assertFindsBug(String modelName, Plan plan) {
         var loaded = Loader.load(modelName);
+        if (isRejected(instance(loaded), plan)) {
+            return;
+        }
         var expected = loaded.variant().flatMap(Variant::expect).orElseThrow();
         var report = SeededBugsTest.check(instance(loaded), plan);
 

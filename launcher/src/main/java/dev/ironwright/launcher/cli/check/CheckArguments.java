@@ -1,6 +1,7 @@
 package dev.ironwright.launcher.cli.check;
 
 import dev.ironwright.explorer.Checkpoints;
+import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
@@ -78,11 +79,17 @@ public record CheckArguments(
                         savedArguments));
     }
 
-    /// Applies the search that the model's variant selects.
+    /// Applies the search that the model's variant selects, and rejects one that it cannot use.
     CheckArguments forVariant(ModelChoice.LoadedModel loadedModel, ParsedOptions options) {
         var variantPlan =
                 options.searchOptions()
                         .applyVariantSearch(searchPlan, loadedModel.compiledModel().variant());
+        if (variantPlan.order() == Order.SYMBOLIC
+                && loadedModel.instance().setup().breaksConnections()) {
+            throw CommandFailure.usageError(
+                    "symbolic search does not support crashes and resets on connections; use"
+                            + " --search breadth-first");
+        }
         return new CheckArguments(
                 modelChoice, variantPlan, expectedVerdict, traceFile, rerunCommand);
     }
