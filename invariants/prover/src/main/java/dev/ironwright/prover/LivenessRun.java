@@ -1,5 +1,7 @@
 package dev.ironwright.prover;
 
+import dev.ironwright.prover.value.Rejections;
+import java.util.function.BiConsumer;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 
@@ -93,14 +95,29 @@ final class LivenessRun {
         seeksWitnesses = !translated.request().strategy().assumesLemmas();
         timeBounds = new TimeBoundText(system.evaluator().sources().methods());
         for (var types : List.of(claims, plan.unprovedLemmas(), plan.assumptions())) {
-            types.forEach(it -> translations.put(it, locatedAt(it.record(), () -> translate(it))));
+            types.forEach(it -> translations.put(it, locatedAt(it.record(), () -> translate(system, it))));
         }
         validator =
                 new LivenessValidator(
                         system, fairness, List.copyOf(translations.values()), samples);
     }
 
-    private TemporalClaim translate(ClaimType type) {
+    /// Translates the same code as the constructor, and continues after each rejection.
+    static void collectRejections(TranslatedModel translated) {
+        var system = translated.model().system();
+        var plan = translated.livenessPlan();
+        BiConsumer<Class<?>, Supplier<Object>> attempt =
+                (type, task) ->
+                        system.evaluator()
+                                .sources()
+                                .locatedAt(type, () -> Rejections.recover(task, () -> false));
+        attempt.accept(system.model().type(), () -> new SymbolicFairness(system));
+        for (var types : List.of(plan.inOrder(), plan.unprovedLemmas(), plan.assumptions())) {
+            types.forEach(it -> attempt.accept(it.record(), () -> translate(system, it)));
+        }
+    }
+
+    private static TemporalClaim translate(TransitionSystem system, ClaimType type) {
         var claim = new TemporalClaim(system, type, Map.of());
         var _ = claim.fails(system.arbitraryState("", Map.of()));
         return claim;

@@ -1,5 +1,6 @@
 package dev.ironwright.prover;
 
+import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
@@ -358,6 +359,15 @@ final class ProofRun {
     /// Lists the unsupported constructs of a model whose translation has failed.
     private record RejectionSearch(Loaded model, ProofRequest request, Runnable deadlineCheck) {
 
+        private TranslatedModel translateAll(SourceIndex sources) {
+            var translated = TranslatedModel.of(model, request, sources);
+            if (!translated.selection().livenessClaims().isEmpty()) {
+                translated.model().system().forEachStep((_, _) -> Terms.TRUE);
+                LivenessRun.collectRejections(translated);
+            }
+            return translated;
+        }
+
         /// Translates the model again, and continues after each rejection.
         List<ProofOutcome.Unsupported> findAll(
                 UnsupportedConstructException first, SourceIndex sources) {
@@ -368,7 +378,7 @@ final class ProofRun {
                         () ->
                                 Translation.run(
                                         deadlineCheck,
-                                        () -> TranslatedModel.of(model, request, sources)));
+                                        () -> translateAll(sources)));
             } catch (RuntimeException | AssertionError | Stopped _) {
                 // The translation cannot continue with a substitute. The rejections so far are
                 // valid.

@@ -154,9 +154,10 @@ final class Substitutes {
             return evaluator.statements().execute(statement, bindings, _ -> Marker.UNDEFINED);
         }
         if (part instanceof LambdaExpressionTree lambda) {
-            return evaluator
-                    .statements()
-                    .executeBody(lambda.getBody(), skip(lambda, bindings), _ -> Marker.UNDEFINED);
+            return run(lambda.getBody(), skip(lambda, bindings));
+        }
+        if (part instanceof ExpressionTree effect && isStatement(effect)) {
+            return evaluator.statements().executeEffect(effect, bindings, _ -> Marker.UNDEFINED);
         }
         if (part instanceof MemberReferenceTree
                 && sources.elementOf(part) instanceof ExecutableElement method
@@ -173,6 +174,12 @@ final class Substitutes {
         return part.getKind() == Tree.Kind.NULL_LITERAL
                 ? Marker.NULL
                 : evaluator.expressions().evaluateNullable((ExpressionTree) part, bindings);
+    }
+
+    /// Returns true for a call that is the body of a lambda, whose result may be unused.
+    private boolean isStatement(ExpressionTree expression) {
+        return expression instanceof MethodInvocationTree
+                && sources.parentOf(expression) instanceof LambdaExpressionTree;
     }
 
     /// Returns the parts that the rejection of some code may have kept from being evaluated.

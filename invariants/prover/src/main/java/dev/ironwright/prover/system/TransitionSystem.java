@@ -361,7 +361,7 @@ public final class TransitionSystem {
     }
 
     /// Evaluates a condition on every form that a successor can have, to find unsupported constructs.
-    void forEachStep(BiFunction<SymbolicState, SymbolicState, Term> condition) {
+    public void forEachStep(BiFunction<SymbolicState, SymbolicState, Term> condition) {
         var state = arbitraryState("", Map.of());
         for (var name : stepNames()) {
             arbitrarySteps
