@@ -116,7 +116,8 @@ final class LemmaProofRun {
         } catch (RuntimeException e) {
             // The ordinary report is still valid, and more useful than a stack trace.
             search = Optional.empty();
-            fail("the search cannot handle this model (" + e + ")");
+            var detail = e.getMessage() == null ? "" : " (" + e.getMessage() + ")";
+            fail("the search cannot handle this model" + detail);
         }
         return proof.isPresent();
     }

@@ -8,6 +8,7 @@ import static dev.ironwright.prover.TestModels.withMembers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +71,41 @@ class TranslationLimitsTest {
         var rejections = prove(source).findings().unsupported();
         assertEquals("recursion", rejections.getFirst().construct());
         assertTrue(rejections.getLast().construct().contains("bitCount"), rejections::toString);
+    }
+
+    /// Each line of the method is rejected, and all but the first are inside or after another.
+    @Test
+    void allRejectionsAreListedWithTheirLinesAndRemedies() {
+        var method =
+                """
+                static int f(List<Integer> log, int n) { var kept = new LinkedList<>(log)
+                    .stream().takeWhile(x ->
+                        Integer.bitCount(x) > 0)
+                    .map(x -> Integer.reverse(x)).toList(); int k = 0;
+                    do {
+                        if (k > 3) break; k += Integer.highestOneBit(k) + 1; } while (k < 2);
+                    if (k > 0) k = Integer.lowestOneBit(k);
+                    try {
+                        k = Integer.rotateLeft(k, 1);
+                    } finally { k *= 1; }
+                    if (k > 99 && log.removeIf(x ->
+                        Math.negateExact(x) > 0)) return 0;
+                    return List.copyOf(Set.copyOf(Values.append(kept, 1))).getFirst(); }
+                record Ends(At<Node> node) implements Eventually { public boolean holds() { return Integer.signum(node.state().sum) > 0; } }
+                """;
+        var source = withMembers(edited(MODEL, "self.sum)", "f(log, self.sum))"), method);
+        int firstLine = (int) source.substring(0, source.indexOf("static int f")).lines().count();
+        var request = ProofRequest.DEFAULT.withLiveness(true);
+        var rejections = prove(source, request).findings().unsupported();
+        var lines = rejections.stream().map(it -> it.line()).sorted().toList();
+        assertTrue(lines.getFirst() >= firstLine, rejections::toString);
+        assertEquals(
+                IntStream.range(0, (int) method.lines().count())
+                        .mapToObj(i -> lines.getFirst() + i)
+                        .toList(),
+                lines,
+                rejections::toString);
+        rejections.forEach(it -> assertTrue(it.remedy().isPresent(), it::toString));
     }
 
     @ParameterizedTest

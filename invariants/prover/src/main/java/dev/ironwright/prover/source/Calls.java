@@ -161,9 +161,8 @@ record Calls(SourceIndex sources, Evaluator evaluator, Expressions expressions) 
             throw new UnsupportedConstructException(
                     "with without an accessor reference", "Write with(Type::component, value).");
         }
-        return evaluator.copyWith(
-                receiver,
-                accessor.getName().toString(),
-                expressions.evaluate(call.getArguments().get(1), bindings));
+        var newValue = expressions.evaluate(call.getArguments().get(1), bindings);
+        expressions.noteStored(newValue, call);
+        return evaluator.copyWith(receiver, accessor.getName().toString(), newValue);
     }
 }

@@ -196,7 +196,7 @@ final class Expressions {
                     new Calls(sources, evaluator, this).evaluate(call, bindings);
             default ->
                     throw new UnsupportedConstructException(
-                            "an expression of the kind \"" + kindName(expression) + "\"");
+                            "an expression of the kind \"" + kindName(expression) + "\"", "Make it a statement.");
         };
     }
 
@@ -317,9 +317,19 @@ final class Expressions {
                     "an anonymous class", "Use a lambda or a record.");
         }
         evaluator.sortedCollections().requireNaturalOrder(creation);
-        return evaluator.construct(
-                (ExecutableElement) sources.elementOf(creation),
-                evaluateAll(creation.getArguments(), bindings));
+        var arguments = evaluateAll(creation.getArguments(), bindings);
+        if (classOf(creation).isRecord()) {
+            arguments.forEach(it -> noteStored(it, creation));
+        }
+        return evaluator.construct((ExecutableElement) sources.elementOf(creation), arguments);
+    }
+
+    /// Takes note of a value that some code puts into a record.
+    void noteStored(Value value, Tree code) {
+        if (value instanceof SymbolicCollection list && !list.isSet() && !list.isOrdered()) {
+            Translation.noteStoredUnorderedList(
+                    () -> sources.locate(new UnsupportedConstructException("a list"), code));
+        }
     }
 
     private List<Value> evaluateAll(List<? extends ExpressionTree> arguments, Bindings bindings) {

@@ -151,7 +151,7 @@ public final class SourceIndex {
         var type = trees.getTypeMirror(pathOf(tree));
         if (type == null || type.getKind() == TypeKind.ERROR) {
             throw new UnsupportedConstructException(
-                    "code whose types cannot be resolved from the sources");
+                    "code whose types cannot be resolved from the sources", "Add the missing source files to the model.");
         }
         return type;
     }
@@ -309,7 +309,7 @@ public final class SourceIndex {
     }
 
     static UnsupportedConstructException missingSource(String name) {
-        return new UnsupportedConstructException(name + ", whose source is not part of the model");
+        return new UnsupportedConstructException(name + ", whose source is not part of the model", "Add its source file to the model.");
     }
 
     /// Returns the contracts, and the classes that are marked [ProofOnly] or nested in one that is.
@@ -420,7 +420,7 @@ public final class SourceIndex {
     }
 
     UnsupportedConstructException locate(UnsupportedConstructException exception, Tree tree) {
-        if (exception.line() > 0) {
+        if (exception.isLocated()) {
             return exception;
         }
         var unit = pathOf(tree).getCompilationUnit();

@@ -131,7 +131,7 @@ record ActionSteps(
                             || writes(move)) {
                         throw new UnsupportedConstructException(
                                 "an action without a host that sends, writes, or is observed by"
-                                        + " ghost variables");
+                                        + " ghost variables", "Make it an action of a host, such as a HostSharedAction.");
                     }
                     return condition.apply(
                             new SymbolicStep(
@@ -263,7 +263,7 @@ record ActionSteps(
         if (type.shared().isEmpty()
                 || !ModellingMethods.isInstance(write.content(), type.shared().get()).isTrue()) {
             throw new UnsupportedConstructException(
-                    "a write of anything but the action's shared variables");
+                    "a write of anything but the action's shared variables", "Write a value of the action's type of shared variables.");
         }
         return Choices.merge(write.isPresent(), write.content(), state.shared());
     }

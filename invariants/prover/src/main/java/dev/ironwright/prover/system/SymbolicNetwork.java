@@ -59,7 +59,7 @@ public record SymbolicNetwork(
         if (packet.field(MESSAGE_FIELD) instanceof Value.Composite message) {
             return message.type();
         }
-        throw new UnsupportedConstructException("a message that is not a record");
+        throw new UnsupportedConstructException("a message that is not a record", "Wrap it in a record that implements Message.");
     }
 
     /// Returns the packets that a host's sends create.

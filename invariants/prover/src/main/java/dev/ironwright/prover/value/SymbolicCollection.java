@@ -316,7 +316,7 @@ public final class SymbolicCollection implements Value {
         return new UnsupportedConstructException(
                 "the order of a set, a map, the network or the results of flatMap",
                 "Sort the elements with stream().sorted(), keep them in a Set, or use anyMatch or"
-                        + " allMatch instead of positions.");
+                        + " allMatch instead of positions.").defaultingTo(Translation.storedUnorderedList());
     }
 
     public SymbolicCollection asList() {
@@ -338,12 +338,12 @@ public final class SymbolicCollection implements Value {
 
     /// Tells the solver a lower limit of the size, which must be true.
     public SymbolicCollection withSizeAtLeast(Supplier<Term> limit) {
-        Query count =
-                condition ->
-                        condition.equals(ALWAYS)
-                                ? Terms.conditional(
-                                        Terms.less(size(), limit.get()), limit.get(), size())
-                                : count(condition);
+        return withSize(() -> Terms.conditional(Terms.less(size(), limit.get()), limit.get(), size()));
+    }
+
+    /// Gives the size another formula, which must have the same value.
+    SymbolicCollection withSize(Supplier<Term> size) {
+        Query count = condition -> condition.equals(ALWAYS) ? size.get() : count(condition);
         return new SymbolicCollection(isSet, matchQuery, count, elementAtIndex, selector);
     }
 

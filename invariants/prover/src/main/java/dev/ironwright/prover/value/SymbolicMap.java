@@ -1,5 +1,6 @@
 package dev.ironwright.prover.value;
 
+import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.logic.Term;
 
 import java.util.Map;
@@ -27,7 +28,7 @@ public record SymbolicMap(SymbolicCollection keys, UnaryOperator<Value> lookup) 
         }
         throw Choices.dependsOnOrder(value)
                 ? value.unsupportedUse()
-                : new UnsupportedConstructException("this value in place of a map");
+                : new UnsupportedConstructException("this value in place of a map", "Use a HashMap, a TreeMap or the maps of Values.");
     }
 
     /// Returns `condition ? first : second`.
@@ -84,7 +85,9 @@ public record SymbolicMap(SymbolicCollection keys, UnaryOperator<Value> lookup) 
     }
 
     public SymbolicMap remove(Value key) {
-        return new SymbolicMap(keys.minus(key), lookup);
+        // A count by subtraction would test the removed key, whose value is meaningless.
+        var others = keys.filter(it -> Terms.not(Equality.of(it, key)));
+        return new SymbolicMap(others.withSize(keys.minus(key)::size), lookup);
     }
 
     Term isEqualTo(SymbolicMap map) {

@@ -31,6 +31,7 @@ public final class Translation {
     private long checkCount;
     private List<Term> boundVariables = List.of();
     private Optional<UnsupportedConstructException> nullEscape = Optional.empty();
+    private Optional<UnsupportedConstructException> storedUnorderedList = Optional.empty();
 
     private Translation(Runnable deadlineCheck, boolean unfolds) {
         this.unfolds = unfolds;
@@ -164,6 +165,17 @@ public final class Translation {
     /// Returns a count that changes whenever an evaluation admits results that Java may not have.
     public static int approximationCount() {
         return CURRENT.get().approximationCount;
+    }
+
+    /// Records a place where a list of unknown order becomes part of a record. The prover's own
+    /// formulas, such as found lemmas, may need that order, and have no line themselves.
+    public static void noteStoredUnorderedList(Supplier<UnsupportedConstructException> place) {
+        CURRENT.get().storedUnorderedList = storedUnorderedList().or(() -> Optional.of(place.get()));
+    }
+
+    /// Returns the first such place.
+    static Optional<UnsupportedConstructException> storedUnorderedList() {
+        return CURRENT.get().storedUnorderedList;
     }
 
     /// Records a place where null counts as an exception, although Java may pass it on.

@@ -12,6 +12,7 @@ public final class UnsupportedConstructException extends RuntimeException {
     private final @Nullable String remedy;
     private String file = "";
     private int line;
+    private boolean isLocated;
     private boolean isModelError;
 
     /// Creates an exception for a construct, which is described by a noun phrase, in code that an
@@ -29,11 +30,25 @@ public final class UnsupportedConstructException extends RuntimeException {
 
     /// Sets the source location, unless a more precise one has been set, and returns this.
     public UnsupportedConstructException locatedAt(String fileName, int lineNumber) {
-        if (line == 0) {
+        if (!isLocated) {
             file = fileName;
             line = lineNumber;
+            isLocated = lineNumber > 0;
         }
         return this;
+    }
+
+    /// Takes the location of a probable cause until [#locatedAt] is called, and returns this.
+    UnsupportedConstructException defaultingTo(Optional<UnsupportedConstructException> cause) {
+        cause.ifPresent(it -> {
+            file = it.file;
+            line = it.line;
+        });
+        return this;
+    }
+
+    public boolean isLocated() {
+        return isLocated;
     }
 
     /// Marks the construct as code that has failed when it ran, and returns this.

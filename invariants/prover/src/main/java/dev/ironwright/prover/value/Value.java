@@ -175,9 +175,10 @@ public sealed interface Value
                     "Use anyMatch or allMatch, or make the element a parameter of the action or"
                             + " claim.");
         }
-        return new UnsupportedConstructException(
-                this == Marker.TEXT
-                        ? "a computed string that is used as data"
-                        : "this use of a value");
+        return this == Marker.TEXT
+                ? new UnsupportedConstructException(
+                        "a computed string that is used as data",
+                        "Use a record of its parts, or compute it in an @Opaque method.")
+                : new UnsupportedConstructException("this use of a value");
     }
 }
