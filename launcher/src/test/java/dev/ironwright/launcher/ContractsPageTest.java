@@ -70,9 +70,9 @@ class ContractsPageTest {
     }
 
     @Test
-    void tutorialLeadsFromAnUnsupportedMethodToAProof() throws IOException {
+    void tutorialLeadsFromAHiddenMethodToAProof() throws IOException {
         run(0, "check", block(0));
-        run(0, "prove", block(0), "--expect", "unsupported");
+        run(0, "prove", block(0), "--expect", "proved");
         assertTrue(run(78, "prove", hidden()).contains("Contract"));
         assertEquals(
                 "Proved, assuming 1 tested contract.",

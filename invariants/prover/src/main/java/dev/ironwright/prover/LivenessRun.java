@@ -1,7 +1,5 @@
 package dev.ironwright.prover;
 
-import dev.ironwright.prover.value.Rejections;
-import java.util.function.BiConsumer;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 
@@ -32,6 +30,7 @@ import dev.ironwright.prover.validation.CounterexampleReader;
 import dev.ironwright.prover.validation.LivenessValidator;
 import dev.ironwright.prover.validation.ModelSizes;
 import dev.ironwright.prover.validation.Samples;
+import dev.ironwright.prover.value.Rejections;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -42,6 +41,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -95,7 +95,8 @@ final class LivenessRun {
         seeksWitnesses = !translated.request().strategy().assumesLemmas();
         timeBounds = new TimeBoundText(system.evaluator().sources().methods());
         for (var types : List.of(claims, plan.unprovedLemmas(), plan.assumptions())) {
-            types.forEach(it -> translations.put(it, locatedAt(it.record(), () -> translate(system, it))));
+            types.forEach(it ->
+                    translations.put(it, locatedAt(it.record(), () -> translate(system, it))));
         }
         validator =
                 new LivenessValidator(

@@ -1,6 +1,5 @@
 package dev.ironwright.prover;
 
-import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
@@ -8,6 +7,7 @@ import dev.ironwright.protocols.loader.ResolvedSources;
 import dev.ironwright.prover.ProofOutcome.Undecided;
 import dev.ironwright.prover.ProofRequest.Searches;
 import dev.ironwright.prover.contract.BrokenContractException;
+import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.solver.ModelFinder;
 import dev.ironwright.prover.solver.ObligationSolver;
 import dev.ironwright.prover.solver.QueryFolder;
@@ -375,10 +375,7 @@ final class ProofRun {
             try {
                 Rejections.collect(
                         rejections,
-                        () ->
-                                Translation.run(
-                                        deadlineCheck,
-                                        () -> translateAll(sources)));
+                        () -> Translation.run(deadlineCheck, () -> translateAll(sources)));
             } catch (RuntimeException | AssertionError | Stopped _) {
                 // The translation cannot continue with a substitute. The rejections so far are
                 // valid.

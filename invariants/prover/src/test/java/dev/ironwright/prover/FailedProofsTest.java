@@ -140,7 +140,7 @@ class FailedProofsTest {
                 edited(
                         MODEL,
                         "CONDITION",
-                        "(bounds.key & 1) == 1 && self.votes.stream().sorted().count() > 0");
+                        "(bounds.key & 1) == 1 && self.votes.stream().peek(_ -> {}).count() > 0");
         source =
                 edited(
                         source,
@@ -168,7 +168,7 @@ class FailedProofsTest {
                         "20 a hash code",
                         "20 a while loop that does not count by one up to a limit",
                         "27 the bit operation \"and\"",
-                        "27 the method Stream.sorted",
+                        "27 the method Stream.peek",
                         "31 a division by anything but a positive constant"),
                 constructs.toList());
     }

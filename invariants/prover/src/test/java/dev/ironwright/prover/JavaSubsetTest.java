@@ -202,6 +202,20 @@ class JavaSubsetTest {
                 """);
     }
 
+    /// These hold in every sampled state.
+    @Tag("long")
+    @Test
+    void falseStatementsAboutPositionsAndKeysAreNotProved() {
+        assertResults(
+                "not proved",
+                """
+                Stream.of(a, 1000).collect(Collectors.toMap(x -> x, x -> x)).containsKey(a)
+                filter(xs, x -> x != 1000).equals(xs)
+                xs.isEmpty() || filter(append(xs, 0), x -> x != 1000).getFirst().equals(xs.getFirst())
+                """);
+    }
+
+    @Tag("long")
     @Test
     void sortedAndCollectedElementsAreKnown() {
         assertResults(
@@ -249,9 +263,6 @@ class JavaSubsetTest {
                 Optional.of(a).filter(x -> x < 1000).get() == a
                 xs.stream().map(x -> 1 % (x + 1000)).toList().size() >= 0
                 !has(xs, 1000)
-                Stream.of(a, 1000).collect(Collectors.toMap(x -> x, x -> x)).containsKey(a)
-                filter(xs, x -> x != 1000).equals(xs)
-                xs.isEmpty() || filter(append(xs, 0), x -> x != 1000).getFirst().equals(xs.getFirst())
                 plus(Set.copyOf(xs), 1000).size() > Set.copyOf(xs).size()
                 var s = new HashSet<>(xs); s.removeIf(x -> 1 % (x + 1000) > 1); return true;
                 var s = new HashSet<>(xs); s.removeAll(List.of(1000)); return s.containsAll(xs);

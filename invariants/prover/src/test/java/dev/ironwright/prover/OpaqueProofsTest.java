@@ -100,7 +100,7 @@ class OpaqueProofsTest {
                 lookUp(a) != null
                 Optional.ofNullable(lookUp(a)).isPresent()
                 apply(() -> a) == a
-                sorted(filter(xs, x -> x > a)).isEmpty()
+                sorted(List.copyOf(Set.copyOf(xs))).isEmpty()
                 """);
     }
 

@@ -111,6 +111,42 @@ class SearchStartTest {
                 obligations::toString);
     }
 
+    /// The claim reads no position, so only the search needs the order of the copied set.
+    @Test
+    void searchNamesTheLineThatStoresAListOfUnknownOrder() {
+        var source =
+                """
+                import dev.ironwright.protocols.*;
+                import java.util.*;
+                public class Generated implements Protocol<Generated.Bounds> {
+                    record Bounds() {}
+                    record Node(List<Integer> log, int acked, int previous) {}
+                    public Setup setup(Bounds bounds) {
+                        return new Setup().hosts(Node.class, 1, _ -> Outcome.to(new Node(List.of(1, 2, 3), 0, 0))).mayStop();
+                    }
+                    record Trim() implements HostAction<Node> {
+                        public Outcome<Node> step(Node n, Local at) {
+                            if (n.log.isEmpty()) return skip("is empty");
+                            int first = Collections.min(n.log);
+                            return to(new Node(List.copyOf(Values.minus(Set.copyOf(n.log), first)), first, n.acked));
+                        }
+                    }
+                    record Grows(At<Node> a) implements Invariant { public boolean holds() { return a.state().previous <= a.state().acked; } }
+                }
+                """;
+
+        var proof =
+                Prover.proveWithSearch(
+                        TestModels.load(source),
+                        ProofRequest.DEFAULT,
+                        UNUSED,
+                        new Control(),
+                        _ -> {});
+
+        var reason = proof.search().orElseThrow().failureReason().orElseThrow();
+        assertTrue(reason.contains("(Generated.java:13). Sort the elements"), reason);
+    }
+
     @Test
     void failingHintStartsNoSearchUnlessAClaimNeedsIt() {
         var attempt =

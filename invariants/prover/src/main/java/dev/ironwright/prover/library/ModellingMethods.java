@@ -58,7 +58,9 @@ public final class ModellingMethods {
                                             Value.constant(type.isAssignableFrom(scalar.type()));
                                     default ->
                                             throw new UnsupportedConstructException(
-                                                    "a type test of an optional or a collection", "Wrap the value in a record, and test for that.");
+                                                    "a type test of an optional or a collection",
+                                                    "Wrap the value in a record, and test for"
+                                                            + " that.");
                                 })
                 .condition();
     }

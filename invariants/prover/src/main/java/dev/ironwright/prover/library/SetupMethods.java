@@ -81,7 +81,10 @@ final class SetupMethods {
                             : layout.withGhost(ghostClassOf(call.argument(0)), call.argument(0));
             case "withoutGhost/0" -> layout.withGhosts(Map.of());
             case "where/2", "where/3" -> layout.withRestrictedInitialStates();
-            default -> throw new UnsupportedConstructException("the setting Setup." + call.name(), "Remove the call for the proof, or leave this model to a check.");
+            default ->
+                    throw new UnsupportedConstructException(
+                            "the setting Setup." + call.name(),
+                            "Remove the call for the proof, or leave this model to a check.");
         };
     }
 

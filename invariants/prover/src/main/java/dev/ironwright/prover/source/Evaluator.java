@@ -398,7 +398,8 @@ public final class Evaluator {
                     if (!(alternative instanceof Composite(var type, var fields))
                             || componentOf(alternative, componentName).isEmpty()) {
                         throw new UnsupportedConstructException(
-                                "with for anything but a record component", "Call the record's constructor.");
+                                "with for anything but a record component",
+                                "Call the record's constructor.");
                     }
                     return construct(
                             type,

@@ -196,7 +196,8 @@ final class Expressions {
                     new Calls(sources, evaluator, this).evaluate(call, bindings);
             default ->
                     throw new UnsupportedConstructException(
-                            "an expression of the kind \"" + kindName(expression) + "\"", "Make it a statement.");
+                            "an expression of the kind \"" + kindName(expression) + "\"",
+                            "Make it a statement.");
         };
     }
 

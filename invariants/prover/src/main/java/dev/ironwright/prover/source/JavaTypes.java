@@ -85,7 +85,9 @@ final class JavaTypes {
             requireCollectionKind(ifTrue, isSet);
             requireCollectionKind(ifFalse, isSet);
         } else if (value instanceof SymbolicCollection collection && collection.isSet() != isSet) {
-            throw new UnsupportedConstructException("a value that may be a set or a list", "Copy it with List.copyOf or Set.copyOf.");
+            throw new UnsupportedConstructException(
+                    "a value that may be a set or a list",
+                    "Copy it with List.copyOf or Set.copyOf.");
         }
     }
 

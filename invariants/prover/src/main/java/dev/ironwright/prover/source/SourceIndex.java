@@ -151,7 +151,8 @@ public final class SourceIndex {
         var type = trees.getTypeMirror(pathOf(tree));
         if (type == null || type.getKind() == TypeKind.ERROR) {
             throw new UnsupportedConstructException(
-                    "code whose types cannot be resolved from the sources", "Add the missing source files to the model.");
+                    "code whose types cannot be resolved from the sources",
+                    "Add the missing source files to the model.");
         }
         return type;
     }
@@ -309,7 +310,9 @@ public final class SourceIndex {
     }
 
     static UnsupportedConstructException missingSource(String name) {
-        return new UnsupportedConstructException(name + ", whose source is not part of the model", "Add its source file to the model.");
+        return new UnsupportedConstructException(
+                name + ", whose source is not part of the model",
+                "Add its source file to the model.");
     }
 
     /// Returns the contracts, and the classes that are marked [ProofOnly] or nested in one that is.

@@ -131,7 +131,8 @@ record ActionSteps(
                             || writes(move)) {
                         throw new UnsupportedConstructException(
                                 "an action without a host that sends, writes, or is observed by"
-                                        + " ghost variables", "Make it an action of a host, such as a HostSharedAction.");
+                                        + " ghost variables",
+                                "Make it an action of a host, such as a HostSharedAction.");
                     }
                     return condition.apply(
                             new SymbolicStep(
@@ -263,7 +264,8 @@ record ActionSteps(
         if (type.shared().isEmpty()
                 || !ModellingMethods.isInstance(write.content(), type.shared().get()).isTrue()) {
             throw new UnsupportedConstructException(
-                    "a write of anything but the action's shared variables", "Write a value of the action's type of shared variables.");
+                    "a write of anything but the action's shared variables",
+                    "Write a value of the action's type of shared variables.");
         }
         return Choices.merge(write.isPresent(), write.content(), state.shared());
     }

@@ -76,7 +76,8 @@ final class MessageClasses {
                     && Message.class.isAssignableFrom(supertype)
                     && supertype.getPackageName().equals(Message.class.getPackageName())) {
                 throw new UnsupportedConstructException(
-                        "a message that implements " + supertype.getSimpleName(), "Implement only Message, or leave this model to a check.");
+                        "a message that implements " + supertype.getSimpleName(),
+                        "Implement only Message, or leave this model to a check.");
             }
             requirePlainMessage(supertype);
         }

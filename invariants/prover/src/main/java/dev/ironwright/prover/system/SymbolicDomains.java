@@ -224,7 +224,8 @@ public record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout, 
         }
         if (parameterClass != HostId.class) {
             throw new UnsupportedConstructException(
-                    "the domain of the parameter " + parameter.name(), "Use an int, an enum or a HostId, or list the values in the bounds.");
+                    "the domain of the parameter " + parameter.name(),
+                    "Use an int, an enum or a HostId, or list the values in the bounds.");
         }
         var roleNames = roleNames();
         return parameter
@@ -299,7 +300,9 @@ public record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout, 
         if (value instanceof Value.Composite composite) {
             return composite.type();
         }
-        throw new UnsupportedConstructException("a value whose class is not constant", "Use one record, with a component of the sealed type.");
+        throw new UnsupportedConstructException(
+                "a value whose class is not constant",
+                "Use one record, with a component of the sealed type.");
     }
 
     private static List<Value> fieldsOf(Value composite) {

@@ -59,7 +59,8 @@ public record SymbolicNetwork(
         if (packet.field(MESSAGE_FIELD) instanceof Value.Composite message) {
             return message.type();
         }
-        throw new UnsupportedConstructException("a message that is not a record", "Wrap it in a record that implements Message.");
+        throw new UnsupportedConstructException(
+                "a message that is not a record", "Wrap it in a record that implements Message.");
     }
 
     /// Returns the packets that a host's sends create.

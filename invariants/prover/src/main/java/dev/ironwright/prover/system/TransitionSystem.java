@@ -188,7 +188,8 @@ public final class TransitionSystem {
                         .toList();
         if (sharedClasses.size() > 1) {
             throw new UnsupportedConstructException(
-                    "actions with different types for the shared variables", "Use one record for all of them.");
+                    "actions with different types for the shared variables",
+                    "Use one record for all of them.");
         }
         return sharedClasses.stream().findFirst();
     }

@@ -83,7 +83,8 @@ public final class Equality {
         if (first instanceof Scalar && OpaqueTypes.isContent(second)
                 || second instanceof Scalar && OpaqueTypes.isContent(first)) {
             throw new UnsupportedConstructException(
-                    "a comparison of an opaque record whose lists have an unknown order", "Sort the lists with stream().sorted(), or use sets.");
+                    "a comparison of an opaque record whose lists have an unknown order",
+                    "Sort the lists with stream().sorted(), or use sets.");
         }
     }
 

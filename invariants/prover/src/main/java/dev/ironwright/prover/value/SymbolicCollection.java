@@ -314,9 +314,10 @@ public final class SymbolicCollection implements Value {
 
     private static UnsupportedConstructException unknownOrder() {
         return new UnsupportedConstructException(
-                "the order of a set, a map, the network or the results of flatMap",
-                "Sort the elements with stream().sorted(), keep them in a Set, or use anyMatch or"
-                        + " allMatch instead of positions.").defaultingTo(Translation.storedUnorderedList());
+                        "the order of a set, a map, the network or the results of flatMap",
+                        "Sort the elements with stream().sorted(), keep them in a Set, or use"
+                                + " anyMatch or allMatch instead of positions.")
+                .defaultingTo(Translation.storedUnorderedList());
     }
 
     public SymbolicCollection asList() {
@@ -338,7 +339,8 @@ public final class SymbolicCollection implements Value {
 
     /// Tells the solver a lower limit of the size, which must be true.
     public SymbolicCollection withSizeAtLeast(Supplier<Term> limit) {
-        return withSize(() -> Terms.conditional(Terms.less(size(), limit.get()), limit.get(), size()));
+        return withSize(
+                () -> Terms.conditional(Terms.less(size(), limit.get()), limit.get(), size()));
     }
 
     /// Gives the size another formula, which must have the same value.

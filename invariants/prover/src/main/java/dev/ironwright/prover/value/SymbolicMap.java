@@ -1,7 +1,7 @@
 package dev.ironwright.prover.value;
 
-import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.logic.Term;
+import dev.ironwright.prover.logic.Terms;
 
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -28,7 +28,9 @@ public record SymbolicMap(SymbolicCollection keys, UnaryOperator<Value> lookup) 
         }
         throw Choices.dependsOnOrder(value)
                 ? value.unsupportedUse()
-                : new UnsupportedConstructException("this value in place of a map", "Use a HashMap, a TreeMap or the maps of Values.");
+                : new UnsupportedConstructException(
+                        "this value in place of a map",
+                        "Use a HashMap, a TreeMap or the maps of Values.");
     }
 
     /// Returns `condition ? first : second`.

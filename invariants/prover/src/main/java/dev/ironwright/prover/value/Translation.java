@@ -170,7 +170,8 @@ public final class Translation {
     /// Records a place where a list of unknown order becomes part of a record. The prover's own
     /// formulas, such as found lemmas, may need that order, and have no line themselves.
     public static void noteStoredUnorderedList(Supplier<UnsupportedConstructException> place) {
-        CURRENT.get().storedUnorderedList = storedUnorderedList().or(() -> Optional.of(place.get()));
+        CURRENT.get().storedUnorderedList =
+                storedUnorderedList().or(() -> Optional.of(place.get()));
     }
 
     /// Returns the first such place.
