@@ -21,6 +21,7 @@ import dev.ironwright.runtime.HostSetup;
 import dev.ironwright.runtime.RunningServer;
 import dev.ironwright.runtime.StepLog;
 import dev.ironwright.runtime.simulation.Faults;
+import dev.ironwright.runtime.simulation.Flaw;
 import dev.ironwright.runtime.simulation.Simulation;
 
 import org.junit.jupiter.api.BeforeAll;
@@ -189,6 +190,16 @@ class ServerConnectionsTest {
         simulation.run(it -> it.isQuiet() && sum(fieldsOf(it), "lead") == 0);
         assertTrue(simulation.count(Counters.Count.SKIPPED_FORGOTTEN) > 0);
         assertEquals(0, sum(fieldsOf(simulation), "errors"));
+    }
+
+    @Test
+    void resetOfABlockedStreamIsReplayedAfterACrash() {
+        for (int seed = 0; seed < 12; seed++) {
+            var crashes = new Faults(0, 0, false, 300, 0, 100, 0, 0, Flaw.NONE);
+            var simulation = simulation(seed, Map.of("stuckAt", "3"), crashes, Optional.empty());
+            simulation.run(Simulation::isQuiet);
+            assertEquals(0, sum(fieldsOf(simulation), "errors"), "seed " + seed);
+        }
     }
 
     @Test

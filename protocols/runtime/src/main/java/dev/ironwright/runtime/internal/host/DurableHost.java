@@ -206,11 +206,13 @@ public final class DurableHost {
         if (reception == Reception.SKIPPED) {
             deferredPackets.add(peer.name, RESET, timeMillis);
         }
+        routeOutput();
         return true;
     }
 
     /// Queues a reset after the messages to the peer so far.
     void sendReset(Peer peer) {
+        routeOutput(); // A replay has queued the output of all earlier steps by now.
         appendRecord(JournalRecordType.RESET_SENT, peer);
         peer.outbox.add(RESET);
     }
@@ -442,6 +444,7 @@ public final class DurableHost {
     void admitIncarnation(Peer peer, long incarnation) {
         appendRecord(JournalRecordType.ADMITTED, peer).putLong(incarnation);
         if (setup.code().resetsConnections()) {
+            routeOutput(); // As in a replay, the output of earlier steps belongs to the old stream.
             // The rest of the old stream would reach the new incarnation without its beginning.
             peer.outbox.removeBefore(peer.outbox.endSequence());
             peer.outbox.add(RESET);
