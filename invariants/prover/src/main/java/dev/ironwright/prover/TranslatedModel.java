@@ -99,17 +99,17 @@ record TranslatedModel(
         var optional =
                 Values.filter(ghosts, it -> !needed.contains(it) && !OpaqueTypes.isOpaque(it));
         if (optional.isEmpty()) {
-            return of(fixed, sizes, plans, selection, sources, Optional.empty());
+            return of(fixed, sizes, plans, selection, sources, new KeptGhosts(needed, true));
         }
         if (!Rejections.areCollected()
                 && optional.stream().noneMatch(TranslatedModel::hasHistory)) {
             try {
-                return of(fixed, sizes, plans, selection, sources, Optional.empty());
+                return of(fixed, sizes, plans, selection, sources, new KeptGhosts(needed, true));
             } catch (UnsupportedConstructException _) {
                 // Lemmas about the other ghosts could have helped, but no step depends on them.
             }
         }
-        return of(fixed, sizes, plans, selection, sources, Optional.of(needed));
+        return of(fixed, sizes, plans, selection, sources, new KeptGhosts(needed, false));
     }
 
     /// Such a ghost is translated only if a claim needs it, because its opaque calls slow a proof.
@@ -130,16 +130,23 @@ record TranslatedModel(
                         });
     }
 
-    /// @param keptGhosts the only ghosts to translate, or empty to translate all
+    /// The ghosts to translate.
+    ///
+    /// @param needed those that a requested claim reads
+    private record KeptGhosts(List<Class<?>> needed, boolean keepsOthers) {}
+
     private static TranslatedModel of(
             ProofRequest request,
             ModelSizes sizes,
             ProofPlans plans,
             ClaimSelection selection,
             SourceIndex sources,
-            Optional<List<Class<?>>> keptGhosts) {
+            KeptGhosts ghosts) {
         var evaluator = new Evaluator(sources, !selection.livenessClaims().isEmpty());
-        keptGhosts.ifPresent(evaluator.opaqueCode()::hideGhostsExcept);
+        evaluator.needGhosts(ghosts.needed());
+        if (!ghosts.keepsOthers()) {
+            evaluator.opaqueCode().hideGhostsExcept(ghosts.needed());
+        }
         var scope = request.scope();
         var bounds =
                 new SymbolicBounds(

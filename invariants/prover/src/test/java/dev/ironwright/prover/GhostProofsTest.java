@@ -77,6 +77,55 @@ class GhostProofsTest {
     }
 
     @Test
+    void loopInANeededGhostForgetsOnlyWhatItChanges() {
+        var source =
+                edited(
+                        TWO,
+                        "int i = step.host().index();",
+                        "int i = step.host().index(), x = 1;"
+                                + " for (int k = 0; k < count; k++) x = 1 - x;");
+        assertProved(prove(source, requesting("Counted")));
+
+        var reading = prove(edited(source, "count + 1)", "count + x)"), requesting("Counted"));
+        assertInstanceOf(ProofOutcome.Violated.class, reading.outcome());
+    }
+
+    @Test
+    void packetsThatALoopSendsKeepTheirOrder() {
+        var source =
+                """
+                import dev.ironwright.protocols.*;
+                public final class Burst implements Protocol<Burst.Bounds> {
+                    record Bounds(@Default("2") @Range(min = 1) int size) {}
+                    record Node(boolean isDone) {}
+                    record Part(int number) implements Message {}
+                    public Setup setup(Bounds bounds) {
+                        return new Setup().hosts(Node.class, 1, _ -> Outcome.to(new Node(false))).ghost(new First(0)).mayStop();
+                    }
+                    record Send(Bounds bounds) implements HostAction<Node> {
+                        public Outcome<Node> step(Node self, Local at) {
+                            var move = Outcome.to(new Node(true));
+                            for (int i = 0; i < bounds.size; i++) move = move.send(at.self(), new Part(i));
+                            return move;
+                        }
+                    }
+                    record First(int number) implements Ghost<First> {
+                        public First after(HostStep step) {
+                            return step.sent().getFirst().message() instanceof Part part ? new First(part.number) : this;
+                        }
+                    }
+                    record IsZero(First first) implements Invariant {
+                        public boolean holds() { return first.number == 0; }
+                    }
+                }
+                """;
+        assertProved(prove(source));
+        assertInstanceOf(
+                ProofOutcome.Violated.class,
+                prove(edited(source, "getFirst()", "getLast()")).outcome());
+    }
+
+    @Test
     void linearizabilityIsRejectedWithARemedy() {
         var outcome = prove(TWO).outcome().toString();
         assertTrue(

@@ -108,7 +108,7 @@ record Accumulator(Element variable, Updates.Operation operation, Value initialV
             case SEND ->
                     Outcomes.alsoSending(
                             initialValue,
-                            loop.flatMap(it -> contribution.apply(it).field(1).elements()));
+                            joined(loop, it -> contribution.apply(it).field(1).elements()));
             case DECLARE -> Settings.withLoop(initialValue, elements, contribution);
             case PUT -> putAll(elements, contribution, contribution);
             case MERGE -> {
@@ -178,6 +178,16 @@ record Accumulator(Element variable, Updates.Operation operation, Value initialV
         return Terms.truth(number.equals(step));
     }
 
+    /// Joins the lists of all iterations. The order is kept if none has more than one element.
+    private static SymbolicCollection joined(Loop loop, Function<Value, SymbolicCollection> lists) {
+        var sizes = new HashSet<Term>();
+        loop.elements().forEachSymbolicElement(it -> sizes.add(lists.apply(it).size()));
+        return loop.order() != Loop.Order.DESCENDING
+                        && sizes.stream().allMatch(it -> Terms.less(Terms.ONE, it).isFalse())
+                ? loop.elements().mapPartially(lists)
+                : loop.flatMap(lists);
+    }
+
     private Value collect(Loop loop, Function<Value, SymbolicCollection> addedElements) {
         var initialElements = initialValue.elements();
         if (initialElements.isSet()) {
@@ -194,12 +204,8 @@ record Accumulator(Element variable, Updates.Operation operation, Value initialV
             return initialElements.concat(
                     elements.map(it -> addedElements.apply(it).elementAt(Terms.ZERO)));
         }
-        if (loop.order() != Loop.Order.DESCENDING
-                && sizes.stream().allMatch(it -> Terms.less(Terms.ONE, it).isFalse())) {
-            return initialElements.concat(elements.mapPartially(addedElements));
-        }
         if (!size.isNumber() || size.value() == 0 || !elements.isOrdered()) {
-            return initialElements.concat(loop.flatMap(addedElements));
+            return initialElements.concat(joined(loop, addedElements));
         }
         UnaryOperator<Value> elementAt =
                 index ->

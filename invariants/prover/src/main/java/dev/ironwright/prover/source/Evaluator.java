@@ -62,6 +62,7 @@ public final class Evaluator {
     private final SourceIndex sources;
     private final Methods methods;
     private final OpaqueCode opaqueCode;
+    private List<Class<?>> neededGhosts = List.of();
     private final Ordering naturalOrder =
             Ordering.natural((a, b) -> call(a, Comparable.class, "compareTo", b).term());
     private final Expressions expressions;
@@ -83,6 +84,16 @@ public final class Evaluator {
         opaqueCode = new OpaqueCode(sources);
         expressions = new Expressions(sources, this);
         statements = new Statements(sources, expressions, this);
+    }
+
+    /// Lets the loops of these ghosts do without an invariant. A ghost affects no step, so such a
+    /// loop only weakens what is known of that ghost.
+    public void needGhosts(List<Class<?>> ghosts) {
+        neededGhosts = ghosts;
+    }
+
+    boolean isInNeededGhost(Tree code) {
+        return neededGhosts.stream().anyMatch(it -> sources.isInside(code, it));
     }
 
     public SourceIndex sources() {

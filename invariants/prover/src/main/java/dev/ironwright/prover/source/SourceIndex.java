@@ -202,6 +202,10 @@ public final class SourceIndex {
                 && Iterables.contains(pathOf(declaration), scope);
     }
 
+    boolean isInside(Tree tree, Class<?> type) {
+        return Iterables.contains(pathOf(tree), declarationOf(typeElementOf(type)));
+    }
+
     /// Returns the loop or the switch that a `yield`, or a jump without a label, leaves.
     Tree jumpTargetOf(Tree jump) {
         return Iterables.find(
