@@ -84,7 +84,9 @@ final class InvariantLoop {
 
     /// Returns true if a loop may use invariants, and a trial of its exact translation is rejected.
     static boolean replaces(Evaluator evaluator, Tree body, Supplier<?> exactTranslation) {
-        if (!Translation.unfolds() && LoopChecks.assertionsOf(body).isEmpty() && !evaluator.isInNeededGhost(body)) {
+        if (!Translation.unfolds()
+                && LoopChecks.assertionsOf(body).isEmpty()
+                && !evaluator.isInNeededGhost(body)) {
             return false;
         }
         try {

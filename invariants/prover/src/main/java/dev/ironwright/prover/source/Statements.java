@@ -175,7 +175,8 @@ final class Statements {
     private Value executeLoop(
             Loop loop, Bindings bindings, Function<Bindings, Value> continuation) {
         return hasInvariantMethod(loop.body(), bindings)
-                        || InvariantLoop.replaces(evaluator, 
+                        || InvariantLoop.replaces(
+                                evaluator,
                                 loop.body(),
                                 () -> loops.execute(loop, bindings, _ -> Marker.UNDEFINED))
                 ? new InvariantLoop(evaluator, LoopControl.OverElements.of(loop), bindings)
@@ -190,7 +191,8 @@ final class Statements {
 
     private Value executeFor(
             ForLoopTree loop, Bindings bindings, Function<Bindings, Value> continuation) {
-        return InvariantLoop.replaces(evaluator, loop.getStatement(), () -> loopHeaders.of(loop, bindings))
+        return InvariantLoop.replaces(
+                        evaluator, loop.getStatement(), () -> loopHeaders.of(loop, bindings))
                 ? new InvariantLoop(
                                 evaluator, LoopControl.ByCondition.of(evaluator, loop), bindings)
                         .execute(continuation)
@@ -201,7 +203,8 @@ final class Statements {
             WhileLoopTree loop, Bindings bindings, Function<Bindings, Value> continuation) {
         var exact = new WhileLoops(sources, expressions, loops);
         return hasInvariantMethod(loop.getStatement(), bindings)
-                        || InvariantLoop.replaces(evaluator, 
+                        || InvariantLoop.replaces(
+                                evaluator,
                                 loop.getStatement(),
                                 () -> exact.execute(loop, bindings, _ -> Marker.UNDEFINED))
                 ? new InvariantLoop(
