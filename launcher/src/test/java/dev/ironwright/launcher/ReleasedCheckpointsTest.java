@@ -37,7 +37,7 @@ class ReleasedCheckpointsTest {
     private static final SortedSet<String> CHECKPOINT_NAMES = new TreeSet<>();
 
     /// The samples that were added after the latest release.
-    private static final List<String> UNRELEASED = List.of();
+    private static final List<String> UNRELEASED = List.of("chain-store");
 
     @TempDir static Path folder;
 

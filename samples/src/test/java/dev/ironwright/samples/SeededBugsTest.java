@@ -45,6 +45,9 @@ abstract class SeededBugsTest {
             """
             abd-register:hasty-readers
             abd-register:one-register
+            chain-store:accepts-old-updates
+            chain-store:faults
+            chain-store:trusts-joiner
             iron-kv:conditional-writes
             iron-kv:host-down
             iron-kv:moves-twice

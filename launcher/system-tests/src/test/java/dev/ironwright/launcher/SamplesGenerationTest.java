@@ -96,6 +96,7 @@ class SamplesGenerationTest {
     /// Samples that are too large to explore completely.
     private static final ImmutableSet<String> LARGE =
             ImmutableSet.of(
+                    "chain-store",
                     "iron-kv",
                     "iron-rsl",
                     "multi-paxos",
