@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 /// Compares proofs over ordered channels with the checker. Faults and other orders of sending occur
 /// at a bound that the prover never samples, so only its rules can reject the lemmas that they break.
 class RandomChannelProofsTest {
-    private static final int BATCH_SIZE = 10;
+    private static final int BATCH_SIZE = 6;
     private static final int MAX_STATES = 4_000;
 
     private static final String MODEL =

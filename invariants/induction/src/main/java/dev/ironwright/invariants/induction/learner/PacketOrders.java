@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.induction.learner;
 
+import dev.ironwright.invariants.induction.learner.Condition.Exists;
+import dev.ironwright.invariants.induction.learner.Condition.Not;
 import dev.ironwright.invariants.induction.learner.Condition.Atom;
 import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.Values;
@@ -8,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// The literals about the positions of packets in their channels.
+/// The literals about the positions of packets in their channels, and about empty channels.
 final class PacketOrders {
     /// Makes a lemma that holds in any order preferable.
     private static final int COST = Literal.BASE_COST + 2;
@@ -16,11 +18,16 @@ final class PacketOrders {
     /// The extra cost of each further test in one literal.
     private static final int TEST_COST = 2;
 
-    private final boolean hasResets;
+    /// The cost of stating that a channel is empty, which often holds by accident.
+ private static final int EMPTY_COST = 2 * Literal.BASE_COST + 4;
+
+ private final Vocabulary vocabulary;
+ private final List<Sort> resets;
     private final List<Literal> literals = new ArrayList<>();
 
     private PacketOrders(Vocabulary vocabulary) {
-        hasResets = vocabulary.sorts().stream().anyMatch(it -> it.type() == ConnectionReset.class);
+        this.vocabulary = vocabulary;
+ resets = Values.filter(vocabulary.sorts(), it -> it.type() == ConnectionReset.class);
     }
 
     static List<Literal> literalsOf(Signature signature, Vocabulary vocabulary) {
@@ -34,7 +41,32 @@ final class PacketOrders {
             Values.filter(packets, it -> !it.equals(packet))
                     .forEach(it -> orders.addPair(packet, it));
         }
+        var hosts = Values.filter(signature.components(), it -> it.sort().isHost());
+        for (var source : hosts) {
+            Values.filter(hosts, it -> !it.equals(source)).forEach(it -> orders.addEmpty(source, it));
+        }
         return orders.literals;
+    }
+
+    /// Adds that the channel between two hosts has no message of a type, and no reset.
+    private void addEmpty(Variable source, Variable destination) {
+        for (var sort : Values.filter(vocabulary.sorts(), it -> it.isQueued() && !resets.contains(it))) {
+            if (routeOf(sort, source, destination).stream().allMatch(it -> it.left().isComparableWith(it.right()))) {
+                var absences = new ArrayList<Condition>();
+                for (var absent : Values.prepend(sort, resets)) {
+                    var route = Condition.all(List.copyOf(routeOf(absent, source, destination)));
+                    absences.add(new Not(new Exists(new Variable(Variable.WITNESS, absent), route)));
+                }
+                literals.add(new Literal(Condition.all(absences), EMPTY_COST));
+            }
+        }
+    }
+
+    private List<Atom> routeOf(Sort witness, Variable source, Variable destination) {
+        var ends = vocabulary.fieldsOf(new Variable(Variable.WITNESS, witness));
+        return List.of(
+                Atom.equal(ends.get(0), vocabulary.hostOf(source)),
+                Atom.equal(ends.get(1), vocabulary.hostOf(destination)));
     }
 
     private void addEnds(Expression packet) {
@@ -59,7 +91,7 @@ final class PacketOrders {
             List<Condition> given, Class<?> type, Function<Class<?>, Condition> lacks) {
         var withoutType = Values.append(given, lacks.apply(type));
         add(withoutType);
-        if (hasResets && type != ConnectionReset.class) {
+        if (!resets.isEmpty() && type != ConnectionReset.class) {
             add(Values.append(given, lacks.apply(ConnectionReset.class)));
             add(Values.append(withoutType, lacks.apply(ConnectionReset.class)));
         }
