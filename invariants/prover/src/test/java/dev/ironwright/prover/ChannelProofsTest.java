@@ -179,6 +179,31 @@ class ChannelProofsTest {
                 prove(withMembers(over(CONNECTIONS), claim)));
     }
 
+    @Tag("long")
+    @Test
+    void onlyTheRequestsOfExternalClientsAreReorderedByDuplicates() {
+        var claims =
+                """
+                record Reply() implements Message {}
+                record WasSent(Packet<Update> u, At<Primary> p) implements Invariant {
+                    public boolean holds() { return u.message().number <= p.state().sent; }
+                }
+                record Ascend(Queued<Update> u, Queued<Update> v) implements Invariant {
+                    public boolean holds() { return !u.precedes(v) || u.message().number <= v.message().number; }
+                }
+                """;
+        var source =
+                withMembers(over("Network.ORDERED).faults(new Faults().duplicates(1)"), claims);
+        var request =
+                ProofRequest.DEFAULT
+                        .withProperties(List.of("Ascend"))
+                        .withCounterexampleSearch(false);
+        assertProved(prove(source, request));
+        var late = prove(edited(source, ".mayStop()", ".mayStop().clients(Primary.class, Update.class, Reply.class)"), request);
+        var open = assertInstanceOf(ProofOutcome.Undecided.class, late.outcome()).obligation();
+        assertEquals("(packet duplication)", open.orElseThrow().actionName().orElseThrow());
+    }
+
     private static void assertRejected(String construct, ProofReport report) {
         var outcome = assertInstanceOf(ProofOutcome.Unsupported.class, report.outcome());
         assertTrue(outcome.construct().startsWith(construct), outcome::toString);

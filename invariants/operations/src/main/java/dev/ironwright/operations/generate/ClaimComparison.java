@@ -227,12 +227,6 @@ record ClaimComparison(
 
     private Optional<String> duplicationGap() {
         boolean repeats = exported.setup().serves() && exported.setup().toleratesDuplicates();
-        if (repeats && modelled.setup().network().ordered()) {
-            // A duplicate directly follows its original there, whereas a retry can come later.
-            return Optional.of(
-                    "servers may receive a repeated request after a later one, which an ordered"
-                            + " network excludes");
-        }
         return gapIf(
                 repeats && !isUnlimited(modelled.setup().faults().duplicates()),
                 "servers receive repeated requests, which the model's network lacks; prove the"

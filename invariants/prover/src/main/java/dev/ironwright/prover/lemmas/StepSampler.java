@@ -5,6 +5,8 @@ import static dev.ironwright.prover.lemmas.StateTable.idOf;
 import static dev.ironwright.prover.lemmas.StateTable.messageOf;
 import static dev.ironwright.prover.lemmas.StateTable.sourceOf;
 
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Setup;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.steps.SingleSteps;
@@ -140,12 +142,23 @@ final class StepSampler {
         } else if (sort.isPacket() && table.keepsCopies() && state.membersOf(sort).length > 0) {
             var packet = any(Arrays.asList(state.membersOf(sort)));
             if (faults.duplicates() > 0 && random.nextBoolean()) {
-                table.duplicate(members, packet);
+                if (table.keepsOrder() && mayBeRequest(packet, setup) && random.nextBoolean()) {
+ table.remove(members, packet);
+                    table.send(members, packet);
+                } else {
+                    table.duplicate(members, packet);
+                }
             } else if (setup.network().loses() || faults.drops() + faults.partitions() > 0) {
                 table.remove(members, packet);
             }
         }
         return state.then(members);
+    }
+
+    private static boolean mayBeRequest(Datum packet, Setup setup) {
+        var role = ((HostId) sourceOf(packet).object()).role();
+        return setup.programs().isPresent()
+                || setup.clients().filter(it -> HostId.of(it.role(), 0).role().equals(role)).isPresent();
     }
 
     /// Now and then loses or discards a packet after a reset. Such steps need no fault, and a

@@ -1,5 +1,8 @@
 package dev.ironwright.prover.system;
 
+import dev.ironwright.prover.value.QueuedPacket;
+import dev.ironwright.prover.value.Equality;
+import dev.ironwright.prover.value.Settings;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Network;
@@ -10,6 +13,7 @@ import dev.ironwright.prover.value.Layout;
 import dev.ironwright.prover.value.Role;
 import dev.ironwright.prover.value.SymbolicCollection;
 import dev.ironwright.prover.value.SymbolicFaults.RoleCrashes;
+import dev.ironwright.prover.value.Translation;
 import dev.ironwright.prover.value.Value;
 
 import java.util.LinkedHashMap;
@@ -98,13 +102,7 @@ public final class EnvironmentSteps {
                                     .map(packet -> without(state, packet)));
         }
         if (hasPacketFaults && !faults.allowsDuplicates().isFalse()) {
-            stepsByName.put(
-                    PACKET_DUPLICATION,
-                    state ->
-                            packetsIf(faults.allowsDuplicates(), system, state)
-                                    .map(packet ->
-                                            state.withNetwork(state.network().withCopyOf(packet))
-                                                    .asValue()));
+            stepsByName.put(PACKET_DUPLICATION, state -> duplications(system, state));
         }
         for (var role : system.layout().roles()) {
             if (!faults.allowsCrashesOf(role.stateClass()).isFalse()) {
@@ -122,6 +120,36 @@ public final class EnvironmentSteps {
             stepsByName.put(TICK, state -> tickSuccessors(system.layout(), state));
         }
         return stepsByName;
+    }
+
+    /// A copy directly follows its original. If a model has duplicates, its servers also accept the
+    /// retries of external clients in any order. A proof must cover those servers, so a request may
+    /// move to the end of its queue.
+    private static SymbolicCollection duplications(TransitionSystem system, SymbolicState state) {
+        var network = state.network();
+        var packets = packetsIf(system.layout().faults().allowsDuplicates(), system, state);
+        var successors = packets.map(it -> state.withNetwork(network.withCopyOf(it)).asValue());
+        if (!network.isOrdered()) {
+            return successors;
+        }
+        var settings = system.settings();
+        var requests = packets.filter(it -> settings.anyMatch(call -> mayBeRequest(it, call)));
+        if (!requests.isEmpty().isTrue()) {
+            Translation.noteApproximation();
+        }
+        return successors.concat(
+                requests.map(it -> {
+                    var retry = SymbolicCollection.of(QueuedPacket.of(it).packet());
+                    return state.withNetwork(network.after(it, retry)).asValue();
+                }));
+    }
+
+    private static Term mayBeRequest(Value packet, Settings.Call call) {
+        if (!call.name().equals("clients")) {
+            return Terms.truth(call.name().equals("programs"));
+        }
+        var client = Role.hostId(call.arguments().getFirst().payloadAs(Class.class), Terms.ZERO);
+        return Equality.of(QueuedPacket.of(packet).source().field(0), client.field(0));
     }
 
     private static SymbolicCollection tickSuccessors(Layout layout, SymbolicState state) {

@@ -1,8 +1,8 @@
 package dev.ironwright.invariants.induction.learner;
 
+import dev.ironwright.invariants.induction.learner.Condition.Atom;
 import dev.ironwright.invariants.induction.learner.Condition.Exists;
 import dev.ironwright.invariants.induction.learner.Condition.Not;
-import dev.ironwright.invariants.induction.learner.Condition.Atom;
 import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.Values;
 
@@ -19,15 +19,15 @@ final class PacketOrders {
     private static final int TEST_COST = 2;
 
     /// The cost of stating that a channel is empty, which often holds by accident.
- private static final int EMPTY_COST = 2 * Literal.BASE_COST + 4;
+    private static final int EMPTY_COST = 2 * Literal.BASE_COST + 4;
 
- private final Vocabulary vocabulary;
- private final List<Sort> resets;
+    private final Vocabulary vocabulary;
+    private final List<Sort> resets;
     private final List<Literal> literals = new ArrayList<>();
 
     private PacketOrders(Vocabulary vocabulary) {
         this.vocabulary = vocabulary;
- resets = Values.filter(vocabulary.sorts(), it -> it.type() == ConnectionReset.class);
+        resets = Values.filter(vocabulary.sorts(), it -> it.type() == ConnectionReset.class);
     }
 
     static List<Literal> literalsOf(Signature signature, Vocabulary vocabulary) {
@@ -43,19 +43,23 @@ final class PacketOrders {
         }
         var hosts = Values.filter(signature.components(), it -> it.sort().isHost());
         for (var source : hosts) {
-            Values.filter(hosts, it -> !it.equals(source)).forEach(it -> orders.addEmpty(source, it));
+            Values.filter(hosts, it -> !it.equals(source))
+                    .forEach(it -> orders.addEmpty(source, it));
         }
         return orders.literals;
     }
 
     /// Adds that the channel between two hosts has no message of a type, and no reset.
     private void addEmpty(Variable source, Variable destination) {
-        for (var sort : Values.filter(vocabulary.sorts(), it -> it.isQueued() && !resets.contains(it))) {
-            if (routeOf(sort, source, destination).stream().allMatch(it -> it.left().isComparableWith(it.right()))) {
+        for (var sort :
+                Values.filter(vocabulary.sorts(), it -> it.isQueued() && !resets.contains(it))) {
+            if (routeOf(sort, source, destination).stream()
+                    .allMatch(it -> it.left().isComparableWith(it.right()))) {
                 var absences = new ArrayList<Condition>();
                 for (var absent : Values.prepend(sort, resets)) {
                     var route = Condition.all(List.copyOf(routeOf(absent, source, destination)));
-                    absences.add(new Not(new Exists(new Variable(Variable.WITNESS, absent), route)));
+                    absences.add(
+                            new Not(new Exists(new Variable(Variable.WITNESS, absent), route)));
                 }
                 literals.add(new Literal(Condition.all(absences), EMPTY_COST));
             }
