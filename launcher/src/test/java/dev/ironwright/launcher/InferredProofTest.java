@@ -304,7 +304,7 @@ class InferredProofTest {
         assertTrue(report.matches(".*not proved, and may be false: For each `gate`: .*"), report);
     }
 
-    @Tag("integration")
+    @Tag("long")
     @Test
     void lemmasAboutTheOrderOfPacketsAreFound() throws IOException {
         var source =

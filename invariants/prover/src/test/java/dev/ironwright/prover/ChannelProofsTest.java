@@ -132,7 +132,7 @@ class ChannelProofsTest {
                 lemmas::toString);
     }
 
-    @Tag("integration")
+    @Tag("long")
     @Test
     void counterexampleToInductionKeepsTheOrderOfItsPackets() {
         var source = withMembers(MIRROR, edited(LEMMAS, "!u.precedes(v) ||", "true ||"));
@@ -199,7 +199,13 @@ class ChannelProofsTest {
                         .withProperties(List.of("Ascend"))
                         .withCounterexampleSearch(false);
         assertProved(prove(source, request));
-        var late = prove(edited(source, ".mayStop()", ".mayStop().clients(Primary.class, Update.class, Reply.class)"), request);
+        var late =
+                prove(
+                        edited(
+                                source,
+                                ".mayStop()",
+                                ".mayStop().clients(Primary.class, Update.class, Reply.class)"),
+                        request);
         var open = assertInstanceOf(ProofOutcome.Undecided.class, late.outcome()).obligation();
         assertEquals("(packet duplication)", open.orElseThrow().actionName().orElseThrow());
     }

@@ -5,8 +5,6 @@ import static dev.ironwright.prover.lemmas.StateTable.idOf;
 import static dev.ironwright.prover.lemmas.StateTable.messageOf;
 import static dev.ironwright.prover.lemmas.StateTable.sourceOf;
 
-import dev.ironwright.protocols.HostId;
-import dev.ironwright.protocols.Setup;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.steps.SingleSteps;
@@ -17,11 +15,13 @@ import dev.ironwright.invariants.induction.learner.State;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.Ghosts;
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.ReadHosts;
 import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.Receive;
+import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.StepRunner;
@@ -143,7 +143,7 @@ final class StepSampler {
             var packet = any(Arrays.asList(state.membersOf(sort)));
             if (faults.duplicates() > 0 && random.nextBoolean()) {
                 if (table.keepsOrder() && mayBeRequest(packet, setup) && random.nextBoolean()) {
- table.remove(members, packet);
+                    table.remove(members, packet);
                     table.send(members, packet);
                 } else {
                     table.duplicate(members, packet);
@@ -158,7 +158,9 @@ final class StepSampler {
     private static boolean mayBeRequest(Datum packet, Setup setup) {
         var role = ((HostId) sourceOf(packet).object()).role();
         return setup.programs().isPresent()
-                || setup.clients().filter(it -> HostId.of(it.role(), 0).role().equals(role)).isPresent();
+                || setup.clients()
+                        .filter(it -> HostId.of(it.role(), 0).role().equals(role))
+                        .isPresent();
     }
 
     /// Now and then loses or discards a packet after a reset. Such steps need no fault, and a

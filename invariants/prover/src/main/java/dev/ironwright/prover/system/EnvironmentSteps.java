@@ -1,16 +1,16 @@
 package dev.ironwright.prover.system;
 
-import dev.ironwright.prover.value.QueuedPacket;
-import dev.ironwright.prover.value.Equality;
-import dev.ironwright.prover.value.Settings;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.prover.logic.Term;
 import dev.ironwright.prover.logic.Terms;
+import dev.ironwright.prover.value.Equality;
 import dev.ironwright.prover.value.Failures;
 import dev.ironwright.prover.value.Layout;
+import dev.ironwright.prover.value.QueuedPacket;
 import dev.ironwright.prover.value.Role;
+import dev.ironwright.prover.value.Settings;
 import dev.ironwright.prover.value.SymbolicCollection;
 import dev.ironwright.prover.value.SymbolicFaults.RoleCrashes;
 import dev.ironwright.prover.value.Translation;
