@@ -180,7 +180,8 @@ public final class CheckWarnings {
                 var text =
                         claimCoverage.claim()
                                 + " saw equal packets as one, because Packets<…> lists each once."
-                                + " Use PacketCopies<…> to count every copy";
+                                + " If the claim counts packets or sums their values,"
+                                + " use PacketCopies<…>, which prove does not support";
                 warnings.add(new Warning(Kind.EQUAL_PACKETS, claimCoverage.claim(), text));
             }
         }
