@@ -291,7 +291,8 @@ class SamplesGenerationTest {
             return List.of();
         }
         var client = new HostName("client", 0);
-        var request = "5=7".getBytes(StandardCharsets.UTF_8);
+        var text = name.equals("chain-store") ? "Put k v" : "5=7";
+        var request = text.getBytes(StandardCharsets.UTF_8);
         var session = code.session(client, servers, Map.of());
         var packets = new ArrayList<>(session.ask(request));
         // An IronKV client sends its request only after a host has confirmed that it owns the key.
