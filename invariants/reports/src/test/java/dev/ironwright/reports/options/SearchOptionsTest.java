@@ -17,7 +17,7 @@ class SearchOptionsTest {
 
     @Test
     void emptyOptionsGiveTheDefaultPlan() {
-        assertEquals(Plan.DEFAULT, SearchOptions.of(Map.of()).toPlan());
+        assertEquals(Plan.DEFAULT.withSelectedSets(true), SearchOptions.of(Map.of()).toPlan());
     }
 
     @Test
