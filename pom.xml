@@ -59,29 +59,29 @@
     <maven.build.timestamp.format>yyyyMMdd-HHmmss-SSS</maven.build.timestamp.format>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <archunit.version>1.5.0</archunit.version>
-    <atlantafx.version>2.1.0</atlantafx.version>
-    <checkstyle.version>14.4.0</checkstyle.version>
-    <choco.version>5.0.0</choco.version>
+    <archunit.version>1.5.1</archunit.version>
+    <atlantafx.version>3.0.0</atlantafx.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
+    <choco.version>6.0.5</choco.version>
     <commonmark.version>0.33.0</commonmark.version>
     <elk.version>0.12.1</elk.version>
-    <errorprone.version>2.50.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <gson.version>2.15.0</gson.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <ikonli.version>12.4.0</ikonli.version>
-    <java-diff-utils.version>4.12</java-diff-utils.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
     <javafx.version>26.0.2</javafx.version>
-    <javaparser.version>3.28.2</javaparser.version>
+    <javaparser.version>3.29.0</javaparser.version>
     <jedis.version>8.0.2</jedis.version>
-    <jimfs.version>1.3.1</jimfs.version>
+    <jimfs.version>1.3.2</jimfs.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
-    <microraft.version>0.7</microraft.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <microraft.version>0.9</microraft.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <netty.version>4.2.22.Final</netty.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <pdfbox.graphics2d.version>3.0.5</pdfbox.graphics2d.version>
     <sat4j.version>2.3.6</sat4j.version>
@@ -91,7 +91,7 @@
     <picocli.version>4.7.7</picocli.version>
     <richtextfx.version>0.11.7</richtextfx.version>
     <spark.version>4.3.0</spark.version>
-    <xtext.version>2.42.0</xtext.version>
+    <xtext.version>2.45.0</xtext.version>
 
     <!-- The tags of the slower tiers: see docs/internals/contributing.md. -->
     <tests.excluded>integration,long,stress</tests.excluded>
@@ -404,15 +404,15 @@
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
@@ -421,11 +421,11 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${quick.jvm} ${tests.collector} ${tests.pages} -XX:InitialRAMPercentage=4 -XX:ReservedCodeCacheSize=240m -XX:-OmitStackTraceInFastThrow ${tests.jvm}</argLine>
             <!-- The longest tests sort last; starting them first balances the cores. -->
@@ -527,7 +527,7 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
+            <version>3.12.0</version>
             <inherited>false</inherited>
             <configuration>
               <lineEndings>UNIX</lineEndings>
@@ -717,7 +717,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.6.2</version>
+            <version>3.8.0</version>
             <inherited>false</inherited>
             <executions>
               <execution>
@@ -738,7 +738,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.7.3</version>
+            <version>1.10.2</version>
             <inherited>false</inherited>
             <executions>
               <execution>
@@ -760,7 +760,7 @@
           </plugin>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <id>sources</id>

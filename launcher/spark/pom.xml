@@ -115,7 +115,7 @@
       <!-- What spark-submit takes: one jar with all but Spark, the window and Z3. -->
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.6.2</version>
         <executions>
           <execution>
             <phase>package</phase>

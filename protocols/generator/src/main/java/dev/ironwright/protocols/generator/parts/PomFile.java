@@ -86,7 +86,7 @@ public record PomFile(
                 </dependency>
             """;
 
-    public static final String NETTY_VERSION = "4.2.21.Final";
+    public static final String NETTY_VERSION = "4.2.22.Final";
 
     private static final String RUNTIME_DEPENDENCIES =
             """
@@ -149,7 +149,7 @@ public record PomFile(
                   </plugin>
                   <plugin>
                     <artifactId>maven-dependency-plugin</artifactId>
-                    <version>3.9.0</version>
+                    <version>3.11.0</version>
                     <executions>
                       <execution>
                         <phase>package</phase>
@@ -165,7 +165,7 @@ public record PomFile(
                   </plugin>
                   <plugin>
                     <artifactId>maven-jar-plugin</artifactId>
-                    <version>3.5.0</version>
+                    <version>3.5.1</version>
                     <configuration>
                       <archive>
                         <manifest>
@@ -238,7 +238,7 @@ public record PomFile(
                   </plugin>
                   <plugin>
                     <artifactId>maven-surefire-plugin</artifactId>
-                    <version>3.5.4</version>
+                    <version>3.7.0</version>
                   </plugin>
             @jar@
                 </plugins>

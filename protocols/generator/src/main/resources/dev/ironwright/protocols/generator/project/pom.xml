@@ -50,7 +50,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <!-- The checker stores states off-heap, and reports where a model throws. The other
                options limit JIT compilation, which competes with a search for cores. -->
