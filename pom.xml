@@ -72,6 +72,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <ikonli.version>12.4.0</ikonli.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
+    <!-- The newest version whose jars for Windows and macOS the packages could be built with. -->
     <javafx.version>26.0.2</javafx.version>
     <javaparser.version>3.29.0</javaparser.version>
     <jedis.version>8.0.2</jedis.version>
@@ -85,11 +86,12 @@
     <pdfbox.version>3.0.8</pdfbox.version>
     <pdfbox.graphics2d.version>3.0.5</pdfbox.graphics2d.version>
     <sat4j.version>2.3.6</sat4j.version>
-    <!-- The solver strategy is tuned for this version; see docs/internals/prover.md. -->
+    <!-- Version 5 needs glibc 2.38, which Debian 12 lacks. The solver strategy is tuned for this version; see docs/internals/prover.md. -->
     <z3.version>4.14.1</z3.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <richtextfx.version>0.11.7</richtextfx.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <spark.version>4.3.0</spark.version>
     <xtext.version>2.45.0</xtext.version>
 
@@ -223,6 +225,12 @@
         <groupId>org.choco-solver</groupId>
         <artifactId>choco-solver</artifactId>
         <version>${choco.version}</version>
+      </dependency>
+      <!-- A dependency of choco-solver asks for a range of versions, which would make the build vary. -->
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-api</artifactId>
+        <version>${slf4j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.commonmark</groupId>
@@ -459,6 +467,29 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>maven-version</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>The build needs Maven 3.10. Run ./mvnw, which downloads it.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>
@@ -717,7 +748,6 @@
         <plugins>
           <plugin>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.8.0</version>
             <inherited>false</inherited>
             <executions>
               <execution>

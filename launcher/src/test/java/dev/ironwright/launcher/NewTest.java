@@ -121,7 +121,7 @@ class NewTest {
         assertEquals(0, Run.of("new", folder.resolve("lock").toString()).exit());
         var pom = Files.readString(folder.resolve("lock/pom.xml"));
         var rootPom = Files.readString(Path.of("..", "pom.xml"));
-        for (var version : List.of("6.1.3", "3.16.0", "3.5.4")) {
+        for (var version : List.of("6.1.3", "3.16.0", "3.7.0")) {
             assertTrue(
                     pom.contains("<version>" + version) && rootPom.contains(">" + version + "<"));
         }
