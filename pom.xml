@@ -544,7 +544,9 @@
           -Xep:CheckReturnValue:ERROR -Xep:FutureReturnValueIgnored:ERROR
           -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:DefaultCharset:ERROR
           -Xep:PatternMatchingInstanceof:ERROR -Xep:StatementSwitchToExpressionSwitch:ERROR
-          -Xep:OperatorPrecedence:OFF ${lint.options} ${lint.module}
+          -Xep:OperatorPrecedence:OFF
+          <!-- It reports each early return of List.of(), although callers only read such results. -->
+          -Xep:MixedMutabilityReturnType:OFF ${lint.options} ${lint.module}
         </errorprone>
         <errorprone.main>
           ${errorprone} -Xep:NullAway:ERROR -Xep:DefaultLocale:ERROR

@@ -130,7 +130,8 @@ public final class PermutedHasher {
         treeStack[stackSize - 1] = tree;
     }
 
-    @SuppressWarnings("ReferenceEquality")
+    // A pattern switch is slower until it is compiled.
+    @SuppressWarnings({"ReferenceEquality", "IfChainToSwitch"})
     private void pushValue(@Nullable Object value) {
         if (value instanceof Integer number) {
             push(null, RecordHasher.ofInt(number));
@@ -155,6 +156,7 @@ public final class PermutedHasher {
         }
     }
 
+    @SuppressWarnings("IfChainToSwitch") // A pattern switch is slower until it is compiled.
     private void pushUncachedValue(Object value) {
         int pointIndex = pointIndexOf.applyAsInt(value);
         if (pointIndex >= 0) {

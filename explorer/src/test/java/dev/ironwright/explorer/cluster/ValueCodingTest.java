@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -54,7 +53,7 @@ class ValueCodingTest {
 
         @Override
         public int hashCode() {
-            return Objects.hash(1);
+            return 1;
         }
     }
 

@@ -81,12 +81,14 @@ class ImplementationCheckTest {
         @Override
         public void perform(HostId host, Action<?> action) {
             assertInstanceOf(Gossip.Raise.class, action);
-            if (behaviour == Behaviour.REJECTS_ACTION) {
-                throw new IllegalArgumentException("unknown action " + action);
-            } else if (behaviour == Behaviour.SERVER_THROWS) {
-                BrokenServer.raise(values[host.index()]);
-            } else if (behaviour == Behaviour.IGNORES_ACTION) {
-                return;
+            switch (behaviour) {
+                case REJECTS_ACTION ->
+                        throw new IllegalArgumentException("unknown action " + action);
+                case SERVER_THROWS -> BrokenServer.raise(values[host.index()]);
+                case IGNORES_ACTION -> {
+                    return;
+                }
+                default -> {}
             }
             int i = host.index();
             values[i] +=

@@ -78,7 +78,7 @@ class SynchronyStartTest {
                             BELL,
                             "return rings.stream()",
                             "return time.clock(caller.id()).tick() >= bounds.start &&"
-                                + " rings.stream()"),
+                                    + " rings.stream()"),
                     "record Rings",
                     "record Goal");
 
@@ -140,7 +140,7 @@ class SynchronyStartTest {
                     .replace(
                             "_ -> Outcome.to(new Caller(0))",
                             "at -> Outcome.to(new Caller(0)).send(at.host(Porter.class), new"
-                                + " Ring(0))");
+                                    + " Ring(0))");
 
     private static final String EARLY_LOSS =
             edited(NO_LATE_LOSS, "bounds.start > 3", "bounds.start > 4");

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -139,7 +138,7 @@ class ValueMistakesTest {
 
         @Override
         public int hashCode() {
-            return Objects.hash(n);
+            return n;
         }
 
         @Override

@@ -24,7 +24,7 @@ record CoverageJson(
     /// @param action This is the name of the action.
     /// @param enabled The action generated this number of transitions.
     /// @param newStates This number of them reached a new state. It is null in a search over
-///     sets of states.
+    ///     sets of states.
     /// @param skipped The keys are the reasons why the action was disabled, and the values
     ///     count them.
     record ActionCounts(

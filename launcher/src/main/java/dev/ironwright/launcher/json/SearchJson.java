@@ -59,11 +59,11 @@ record SearchJson(
         implements Json.InlinedSection {
 
     /// @param distinctStates The search found this number of distinct states. In a search
-///     over sets of states, it can exceed 64 bits.
+    ///     over sets of states, it can exceed 64 bits.
     /// @param generatedStates The search generated this number of states, including
     ///     duplicates. It is null in a search over sets of states.
     /// @param depth The search reached this depth. It is null if a search over sets of states
-///     did not proceed level by level.
+    ///     did not proceed level by level.
     /// @param symmetry Symmetry reduction was `on` or `off`.
     /// @param symmetryWhy This is the reason for that setting.
     /// @param hostSteps This is the number of evaluations of `step`, which can vary between
@@ -74,9 +74,9 @@ record SearchJson(
     /// @param exact This is true if the search compared whole states instead of fingerprints.
     /// @param memoryBytes The search used this number of bytes of memory in total.
     /// @param setBytes The visited states took this number of bytes. It is null in a search over
-///     sets of states.
-/// @param queueBytes The queue took this number of bytes. It is null in a search over sets of
-///     states.
+    ///     sets of states.
+    /// @param queueBytes The queue took this number of bytes. It is null in a search over sets of
+    ///     states.
     /// @param diskBytes The search used this number of bytes on disk.
     record SearchStatisticsJson(
             BigInteger distinctStates,

@@ -47,25 +47,34 @@ class SymbolicWindowTest {
     }
 
     @Test
-void aLargeCheckSelectsHostSetsUnlessThatIsTurnedOff() {
-try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
-var form = window.model().form();
-window.open("two-phase-commit");
-window.setBound("resourceManagers", "8");
-Fx.run(() -> form.claims().choicesProperty().get().forEach(it -> it.selected().set(it.name().equals("Consistent"))));
-window.press(KeyCode.CONTROL, KeyCode.DIGIT2);
-window.press(KeyCode.F5);
-var finished = (RunState.Finished) window.await(window.model().searchRun().stateProperty(), RunState.Finished.class::isInstance);
-window.screenshot("host-sets");
+    void aLargeCheckSelectsHostSetsUnlessThatIsTurnedOff() {
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
+            var form = window.model().form();
+            window.open("two-phase-commit");
+            window.setBound("resourceManagers", "8");
+            Fx.run(() ->
+                    form.claims()
+                            .choicesProperty()
+                            .get()
+                            .forEach(it -> it.selected().set(it.name().equals("Consistent"))));
+            window.press(KeyCode.CONTROL, KeyCode.DIGIT2);
+            window.press(KeyCode.F5);
+            var finished =
+                    (RunState.Finished)
+                            window.await(
+                                    window.model().searchRun().stateProperty(),
+                                    RunState.Finished.class::isInstance);
+            window.screenshot("host-sets");
 
-assertEquals(Order.HOST_SETS, finished.report().search());
-assertEquals(1_745_408, finished.report().census().distinct());
-Fx.run(() -> form.options().strategy().selectsSetsProperty().set(false));
-window.await(form.commandLine(), it -> it.contains("--search breadth-first"));
-}
-}
+            assertEquals(Order.HOST_SETS, finished.report().search());
+            assertEquals(1_745_408, finished.report().census().distinct());
+            Fx.run(() -> form.options().strategy().selectsSetsProperty().set(false));
+            window.await(form.commandLine(), it -> it.contains("--search breadth-first"));
+        }
+    }
 
-@Test void searchModeDefaultsToSymbolicOnlyWhileAVariantThatRequestsItIsOpen() {
+    @Test
+    void searchModeDefaultsToSymbolicOnlyWhileAVariantThatRequestsItIsOpen() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             var form = window.model().form();
             var order = form.options().strategy().orderProperty();

@@ -155,8 +155,8 @@ final class SituationArchive {
         List<Entry> relations;
         do {
             int levels = relationsByLevel.size();
-            relations =
-                    relationsByLevel.get(Math.max(random.nextInt(levels), random.nextInt(levels)));
+            int firstDraw = random.nextInt(levels);
+            relations = relationsByLevel.get(Math.max(firstDraw, random.nextInt(levels)));
         } while (relations.isEmpty());
         return rarestOf(relations, RELATION_SAMPLES[random.nextInt(RELATION_SAMPLES.length)]);
     }

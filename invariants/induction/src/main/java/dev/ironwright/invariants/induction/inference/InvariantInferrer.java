@@ -172,16 +172,15 @@ public final class InvariantInferrer {
                     unprovedGoal
                             .prover()
                             .toCounterexample("(types)", Optional.empty(), unprovedGoal.step());
-            case ProofGoal.HelperLemma(var lemma) -> {
-                yield unprovedGoal
-                        .prover()
-                        .toCounterexample(
-                                lemma.reserveName(
-                                        InductiveProof.firstClaimOf(unprovedGoal.prover()),
-                                        new HashSet<>(usedNames)),
-                                Optional.of(lemma.comment()),
-                                unprovedGoal.step());
-            }
+            case ProofGoal.HelperLemma(var lemma) ->
+                    unprovedGoal
+                            .prover()
+                            .toCounterexample(
+                                    lemma.reserveName(
+                                            InductiveProof.firstClaimOf(unprovedGoal.prover()),
+                                            new HashSet<>(usedNames)),
+                                    Optional.of(lemma.comment()),
+                                    unprovedGoal.step());
         };
     }
 

@@ -28,7 +28,7 @@ import javax.lang.model.element.ElementKind;
 ///
 /// @param constants the static fields copied from actions
 /// @param helpers the private methods, callers first
-/// @param performs whether an action applies an `Outcome` value by calling `perform`
+/// @param performs whether an action applies an `Outcome` value by calling `perform(…)`
 /// @param sends whether an action sends packets
 /// @param takesSnapshot whether an action reads the whole state by calling `snapshot`
 /// @param replacesState whether an action replaces the whole state by calling `become`
