@@ -1,5 +1,7 @@
 package dev.ironwright.explorer.internal.simulation;
 
+import dev.ironwright.explorer.ids.LongIndex;
+
 /// Counts distinct, well-mixed hashes in bounded memory. The count is exact up to the capacity, and
 /// estimated from a sample beyond that. It does not depend on the order of insertion.
 ///

@@ -23,8 +23,13 @@ final class ModelCopy {
     /// @param classNames the classes that may declare constants
     ModelCopy(Model model, Class<?> copiedModel, Collection<String> classNames)
             throws ReflectiveOperationException {
+        this(model, new FlowLoader(copiedModel, ExplanationProbes.class), classNames);
+    }
+
+    ModelCopy(Model model, ClassLoader copyLoader, Collection<String> classNames)
+            throws ReflectiveOperationException {
         originalLoader = model.type().getClassLoader();
-        copyLoader = new FlowLoader(copiedModel, ExplanationProbes.class);
+        this.copyLoader = copyLoader;
         for (var className : classNames) {
             pairConstants(className);
         }
@@ -44,9 +49,14 @@ final class ModelCopy {
     }
 
     Object copyIn(Object value) throws ReflectiveOperationException {
+        return newCopier().copyNonNull(value);
+    }
+
+    /// Returns a copier into this copy, which copies each object only once.
+    ObjectCopier newCopier() {
         var copier = new ObjectCopier(originalLoader, copyLoader);
         constants.forEach(copier::addCopy);
-        return copier.copyNonNull(value);
+        return copier;
     }
 
     Object copyOut(Object value) throws ReflectiveOperationException {

@@ -49,11 +49,7 @@ public record StepInputs(Action<?> action, Object state, Object input, Local loc
     public static Optional<Cell> cellOf(
             Instance instance, GlobalState before, Trace.Transition transition) {
         return of(instance, before, transition)
-                .flatMap(inputs ->
-                        inputs.moves().stream()
-                                .filter(move -> inputs.produces(move, before, transition))
-                                .findFirst()
-                                .map(inputs::cellWith));
+                .flatMap(inputs -> inputs.moveOf(before, transition).map(inputs::cellWith));
     }
 
     private Cell cellWith(Outcome<?> outcome) {
@@ -69,15 +65,24 @@ public record StepInputs(Action<?> action, Object state, Object input, Local loc
     /// Returns arguments for which the real action produces the transition, if it finds any.
     static Optional<StepInputs> of(
             Instance instance, GlobalState before, Trace.Transition transition) {
-        var matching =
-                candidates(instance, before, transition.step())
-                        .filter(it ->
-                                it.moves().stream()
-                                        .anyMatch(move -> it.produces(move, before, transition)))
-                        .toList();
+        var matching = allOf(instance, before, transition);
         // Any matching partner explains the step, unless a fault may have excluded it.
         boolean isAmbiguous = matching.size() > 1 && before.environment().isPresent();
         return isAmbiguous ? Optional.empty() : matching.stream().findFirst();
+    }
+
+    /// Returns all arguments that produce the transition. They differ in the partner host.
+    public static List<StepInputs> allOf(
+            Instance instance, GlobalState before, Trace.Transition transition) {
+        return candidates(instance, before, transition.step())
+                .filter(it -> it.moveOf(before, transition).isPresent())
+                .toList();
+    }
+
+    /// Returns the move by which these arguments produce the transition, if they do.
+    public Optional<? extends Outcome.Move<?>> moveOf(
+            GlobalState before, Trace.Transition transition) {
+        return moves().stream().filter(move -> produces(move, before, transition)).findFirst();
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})

@@ -1,11 +1,11 @@
-package dev.ironwright.explorer.internal.simulation;
+package dev.ironwright.explorer.ids;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 
 import java.util.Arrays;
 
 /// Numbers distinct, well-mixed hashes in order of insertion, without boxing them.
-final class LongIndex {
+public final class LongIndex {
 
     private long[] keys = new long[64];
 
@@ -16,7 +16,7 @@ final class LongIndex {
 
     /// Returns the number of a key, which is the previous [#size] if the key is new.
     @CanIgnoreReturnValue
-    int add(long key) {
+    public int add(long key) {
         int slot = slotOf(key);
         if (table[slot] != 0) {
             return table[slot] - 1;
@@ -42,15 +42,15 @@ final class LongIndex {
         return slot;
     }
 
-    boolean contains(long key) {
+    public boolean contains(long key) {
         return table[slotOf(key)] != 0;
     }
 
-    long key(int number) {
+    public long key(int number) {
         return keys[number];
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 }

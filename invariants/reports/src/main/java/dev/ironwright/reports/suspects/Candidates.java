@@ -1,0 +1,135 @@
+package dev.ironwright.reports.suspects;
+
+import com.google.common.collect.Iterables;
+
+import dev.ironwright.reports.suspects.LocalStep.Branch;
+import dev.ironwright.reports.suspects.ParallelSearch.Remainder;
+import dev.ironwright.reports.suspects.StepLabels.Label;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/// Lists the guards that forbid a step of the counterexample, and finds those that remove all
+/// violations from a graph.
+final class Candidates {
+    /// A guard under which the graph has no violation.
+    ///
+    /// @param stateIndex the state after the first step of the counterexample that it forbids
+    /// @param mixesUnits whether its condition compares numbers of different [Units]
+    record Finding(Guard guard, int stateIndex, boolean mixesUnits, Remainder remainder) {}
+
+    /// The work of creating a condition, in the units of [Budget].
+    private static final int CONDITION_WORK = 10;
+
+    private final StepReader reader;
+    private final StepLabels labels;
+    private final List<Label> traceSteps;
+    private final Budget budget;
+    private final Map<Class<?>, Terms> termsByAction = new HashMap<>();
+    private final Map<Class<?>, Set<Branch>> branchesByAction = new HashMap<>();
+    private final Units units = new Units();
+
+    /// Each guard, with the first step at which it was listed.
+    private final Map<Guard, LocalStep> guards = new LinkedHashMap<>();
+
+    Candidates(StepReader reader, StepLabels labels, List<Label> traceSteps, Budget budget) {
+        this.reader = reader;
+        this.labels = labels;
+        this.traceSteps = traceSteps;
+        this.budget = budget;
+        labels.byAction().forEach(this::observeAction);
+        for (var label : traceSteps) {
+            if (label.local() != null) {
+                addGuardsOf(label.local());
+            }
+        }
+    }
+
+    private void observeAction(Class<?> action, List<Label> actionLabels) {
+        var stepsByBranch = new LinkedHashMap<Branch, List<LocalStep>>();
+        for (var label : actionLabels) {
+            var step = Objects.requireNonNull(label.local());
+            stepsByBranch.computeIfAbsent(step.branch(), _ -> new ArrayList<>()).add(step);
+        }
+        var terms = new Terms(reader.instance().bounds().getClass());
+        stepsByBranch.values().forEach(steps -> units.observe(steps, terms));
+        termsByAction.put(action, terms);
+        branchesByAction.put(action, Set.copyOf(stepsByBranch.keySet()));
+    }
+
+    private void addGuardsOf(LocalStep step) {
+        var action = step.branch().action();
+        var terms = Objects.requireNonNull(termsByAction.get(action)).at(step);
+        budget.spend((long) CONDITION_WORK * terms.size() * terms.size());
+        for (var condition : Condition.trueAt(step, terms)) {
+            guards.putIfAbsent(new Guard(action, null, condition), step);
+            if (branchesOf(action).size() > 1) {
+                guards.putIfAbsent(new Guard(action, step.branch(), condition), step);
+            }
+        }
+    }
+
+    private Set<Branch> branchesOf(Class<?> action) {
+        return Objects.requireNonNull(branchesByAction.get(action));
+    }
+
+    Suspect suspectOf(Finding finding) {
+        var guard = finding.guard();
+        var step = Objects.requireNonNull(traceSteps.get(finding.stateIndex() - 1).local());
+        var experiment = new Experiment(reader, guard, guard.sentence(branchesOf(guard.action())));
+        return new Suspect(finding.stateIndex(), step.branch().line(), experiment);
+    }
+
+    List<Finding> findSafe(StepGraph graph) {
+        // A guard must break every counterexample, so a few of them refute most guards cheaply.
+        var counterexamples = graph.sampleCounterexamples();
+        var guardsByEffect = new LinkedHashMap<BitSet, List<Guard>>();
+        for (var guard : guards.keySet()) {
+            if (counterexamples.stream().allMatch(path -> breaks(guard, path))) {
+                guardsByEffect.computeIfAbsent(forbiddenBy(guard), _ -> new ArrayList<>()).add(guard);
+            }
+        }
+        var remainders =
+                ParallelSearch.run(graph, List.copyOf(guardsByEffect.keySet()), budget).iterator();
+        var findings = new ArrayList<Finding>();
+        guardsByEffect.forEach((forbidden, equivalent) ->
+                remainders.next().ifPresent(remainder -> {
+                    int stateIndex = 1 + Iterables.indexOf(traceSteps, it -> forbidden.get(it.id()));
+                    for (var guard : equivalent) {
+                        var step = Objects.requireNonNull(guards.get(guard));
+                        boolean mixesUnits = units.areMixedBy(guard.condition(), step);
+                        findings.add(new Finding(guard, stateIndex, mixesUnits, remainder));
+                    }
+                }));
+        return findings;
+    }
+
+    private boolean breaks(Guard guard, List<Integer> path) {
+        budget.spend(path.size());
+        for (int id : path) {
+            var step = labels.get(id).local();
+            if (step != null && guard.forbids(step)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private BitSet forbiddenBy(Guard guard) {
+        var actionLabels = Objects.requireNonNull(labels.byAction().get(guard.action()));
+        budget.spend(actionLabels.size());
+        var forbidden = new BitSet();
+        for (var label : actionLabels) {
+            if (guard.forbids(Objects.requireNonNull(label.local()))) {
+                forbidden.set(label.id());
+            }
+        }
+        return forbidden;
+    }
+}
