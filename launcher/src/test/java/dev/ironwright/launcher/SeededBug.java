@@ -8,11 +8,10 @@ import com.google.common.io.Resources;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.explorer.Verdict;
-import dev.ironwright.explorer.WalkReport;
-import dev.ironwright.reports.overview.TraceReordering;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkPlan;
+import dev.ironwright.explorer.WalkReport;
 import dev.ironwright.explorer.internal.simulation.RandomSearch;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.internal.random.RandomSearches;
@@ -24,6 +23,7 @@ import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.reports.TraceTree;
 import dev.ironwright.reports.itf.ItfReplay;
+import dev.ironwright.reports.overview.TraceReordering;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -76,10 +76,12 @@ record SeededBug(
     }
 
     static Loaded load(String name) {
-        return LOADED.computeIfAbsent(name, _ ->
-                name.endsWith(".java")
-                        ? Loader.compile(List.of(new SourceFile(name, resource(name))))
-                        : Loader.load(name));
+        return LOADED.computeIfAbsent(
+                name,
+                _ ->
+                        name.endsWith(".java")
+                                ? Loader.compile(List.of(new SourceFile(name, resource(name))))
+                                : Loader.load(name));
     }
 
     Instance faultyInstance() {
@@ -98,7 +100,10 @@ record SeededBug(
         return Loader.compile(
                         Values.map(
                                 files,
-                                it -> new SourceFile(it.name(), it.text().replace(correctText, faultyText))))
+                                it ->
+                                        new SourceFile(
+                                                it.name(),
+                                                it.text().replace(correctText, faultyText))))
                 .model();
     }
 
@@ -123,7 +128,8 @@ record SeededBug(
 
     static WalkReport walk(Instance faulty, long seed) {
         var options = new RandomSearch.Options(seed, 3_000_000, WalkPlan.Choice.GUIDED);
-        return RandomSearches.of(faulty, Optional.empty()).run(options, PLAN, new Control(), _ -> {});
+        return RandomSearches.of(faulty, Optional.empty())
+                .run(options, PLAN, new Control(), _ -> {});
     }
 
     /// Returns the state after the faulty step, which is the first that the correct model rejects.

@@ -1,7 +1,7 @@
 package dev.ironwright.explorer.internal.simulation;
 
-import dev.ironwright.explorer.ids.LongIndex;
 import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.ids.LongIndex;
 import dev.ironwright.explorer.ids.StableHash;
 import dev.ironwright.explorer.rows.Event;
 import dev.ironwright.protocols.Action;

@@ -66,7 +66,10 @@ public final class OutcomeLines {
             latestLine = null;
             var _ = ScopedValue.where(CURRENT, this).call(copied::evaluate);
             return Optional.ofNullable(latestLine);
-        } catch (ReflectiveOperationException | RuntimeException | LinkageError | AssertionError _) {
+        } catch (ReflectiveOperationException
+                | RuntimeException
+                | LinkageError
+                | AssertionError _) {
             return Optional.empty();
         }
     }
@@ -101,7 +104,8 @@ public final class OutcomeLines {
                 return bytes;
             }
             var recorder = CodeTransform.ofStateful(() -> new LineRecorder(fileName.get()));
-            return classFile.transformClass(type, ClassTransform.transformingMethodBodies(recorder));
+            return classFile.transformClass(
+                    type, ClassTransform.transformingMethodBodies(recorder));
         }
     }
 

@@ -75,11 +75,13 @@ final class Behaviour {
     }
 
     private int[] featuresOfValue(Object value) {
-        return featuresByValue.computeIfAbsent(value, _ -> {
-            var features = new LinkedHashSet<>(List.of(idOf(Grain.WHOLE_VALUE, "", value)));
-            addFieldValues(value, value.getClass().getSimpleName(), features);
-            return Ints.toArray(features);
-        });
+        return featuresByValue.computeIfAbsent(
+                value,
+                _ -> {
+                    var features = new LinkedHashSet<>(List.of(idOf(Grain.WHOLE_VALUE, "", value)));
+                    addFieldValues(value, value.getClass().getSimpleName(), features);
+                    return Ints.toArray(features);
+                });
     }
 
     private void addFieldValues(@Nullable Object value, String path, Set<Integer> features) {
@@ -87,7 +89,8 @@ final class Behaviour {
             case null -> {}
             case Record _ when !(value instanceof HostId) -> {
                 for (var field : Records.components(value.getClass())) {
-                    addFieldValues(Records.get(field, value), path + "." + field.getName(), features);
+                    addFieldValues(
+                            Records.get(field, value), path + "." + field.getName(), features);
                 }
             }
             case Optional<?> it -> addFieldValues(it.stream().toList(), path, features);
@@ -131,9 +134,11 @@ final class Behaviour {
     }
 
     private int idOf(Grain grain, String path, Object value) {
-        return ids.computeIfAbsent(new Feature(grain, path, value), _ -> {
-            grains.add(grain);
-            return grains.size() - 1;
-        });
+        return ids.computeIfAbsent(
+                new Feature(grain, path, value),
+                _ -> {
+                    grains.add(grain);
+                    return grains.size() - 1;
+                });
     }
 }

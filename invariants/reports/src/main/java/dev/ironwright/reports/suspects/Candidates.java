@@ -92,21 +92,26 @@ final class Candidates {
         var guardsByEffect = new LinkedHashMap<BitSet, List<Guard>>();
         for (var guard : guards.keySet()) {
             if (counterexamples.stream().allMatch(path -> breaks(guard, path))) {
-                guardsByEffect.computeIfAbsent(forbiddenBy(guard), _ -> new ArrayList<>()).add(guard);
+                guardsByEffect
+                        .computeIfAbsent(forbiddenBy(guard), _ -> new ArrayList<>())
+                        .add(guard);
             }
         }
         var remainders =
                 ParallelSearch.run(graph, List.copyOf(guardsByEffect.keySet()), budget).iterator();
         var findings = new ArrayList<Finding>();
         guardsByEffect.forEach((forbidden, equivalent) ->
-                remainders.next().ifPresent(remainder -> {
-                    int stateIndex = 1 + Iterables.indexOf(traceSteps, it -> forbidden.get(it.id()));
-                    for (var guard : equivalent) {
-                        var step = Objects.requireNonNull(guards.get(guard));
-                        boolean mixesUnits = units.areMixedBy(guard.condition(), step);
-                        findings.add(new Finding(guard, stateIndex, mixesUnits, remainder));
-                    }
-                }));
+                remainders
+                        .next()
+                        .ifPresent(remainder -> {
+                            int stateIndex =
+                                    1 + Iterables.indexOf(traceSteps, it -> forbidden.get(it.id()));
+                            for (var guard : equivalent) {
+                                var step = Objects.requireNonNull(guards.get(guard));
+                                boolean mixesUnits = units.areMixedBy(guard.condition(), step);
+                                findings.add(new Finding(guard, stateIndex, mixesUnits, remainder));
+                            }
+                        }));
         return findings;
     }
 

@@ -118,7 +118,8 @@ record Condition(Term left, Relation relation, Object right) {
         switch (value) {
             case Boolean flag ->
                     conditions.add(
-                            new Condition(term, flag ? Relation.IS_TRUE : Relation.IS_FALSE, NOTHING));
+                            new Condition(
+                                    term, flag ? Relation.IS_TRUE : Relation.IS_FALSE, NOTHING));
             case Enum<?> constant -> {
                 conditions.add(new Condition(term, Relation.EQUAL, constant));
                 for (var other : constant.getDeclaringClass().getEnumConstants()) {
@@ -168,7 +169,7 @@ record Condition(Term left, Relation relation, Object right) {
         if (x instanceof Collection<?>) {
             relations.addAll(List.of(Relation.NOT_SUPERSET, Relation.NOT_SUBSET));
         }
-        return relations;
+        return List.copyOf(relations);
     }
 
     private static boolean haveSameType(Object x, Object y) {

@@ -1,11 +1,11 @@
 package dev.ironwright.reports.suspects;
 
+import com.google.common.primitives.Ints;
+
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.reports.suspects.StepLabels.Label;
-
-import com.google.common.primitives.Ints;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -116,7 +116,9 @@ final class Exploration {
     }
 
     private static int weightOf(Step step) {
-        return step instanceof Step.Environmental && !(step instanceof Step.Tick) ? 1 : ACTION_WEIGHT;
+        return step instanceof Step.Environmental && !(step instanceof Step.Tick)
+                ? 1
+                : ACTION_WEIGHT;
     }
 
     private int[] expand(int state) {

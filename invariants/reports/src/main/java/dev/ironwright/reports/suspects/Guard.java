@@ -33,8 +33,12 @@ record Guard(Class<?> action, @Nullable Branch branch, Condition condition) {
             return action.getSimpleName();
         }
         var line = branch.line();
-        var subject = "the branch of " + action.getSimpleName() + line.map(it -> " at line " + it.number()).orElse("");
-        if (line.isPresent() && branches.stream().filter(it -> it.line().equals(line)).count() == 1) {
+        var subject =
+                "the branch of "
+                        + action.getSimpleName()
+                        + line.map(it -> " at line " + it.number()).orElse("");
+        if (line.isPresent()
+                && branches.stream().filter(it -> it.line().equals(line)).count() == 1) {
             return subject;
         }
         var sent = branch.sentTypes();

@@ -119,7 +119,9 @@ final class ParallelSearch {
             }
             boolean isSafe = (safe >>> i & 1) != 0;
             results.add(
-                    isSafe ? Optional.of(new Remainder(stateCounts[i], features)) : Optional.empty());
+                    isSafe
+                            ? Optional.of(new Remainder(stateCounts[i], features))
+                            : Optional.empty());
         }
         return results;
     }

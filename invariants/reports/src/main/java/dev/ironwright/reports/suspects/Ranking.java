@@ -33,7 +33,9 @@ final class Ranking {
     List<Entry> rank(List<Finding> findings) {
         var findingsByStep = new TreeMap<Integer, List<Finding>>(Comparator.reverseOrder());
         for (var finding : findings) {
-            findingsByStep.computeIfAbsent(finding.stateIndex(), _ -> new ArrayList<>()).add(finding);
+            findingsByStep
+                    .computeIfAbsent(finding.stateIndex(), _ -> new ArrayList<>())
+                    .add(finding);
         }
         // The sort is stable, so a tie goes to the later step.
         return findingsByStep.values().stream()
@@ -44,13 +46,15 @@ final class Ranking {
 
     private Entry entryOf(List<Finding> findings) {
         // Equivalent guards have equal penalties, and count once.
-        var penalties = findings.stream().mapToDouble(this::penaltyOf).sorted().distinct().toArray();
+        var penalties =
+                findings.stream().mapToDouble(this::penaltyOf).sorted().distinct().toArray();
         var best =
                 findings.stream()
                         .filter(it -> penaltyOf(it) == penalties[0])
                         .min(
                                 Comparator.comparing((Finding it) -> it.guard().branch() != null)
-                                        .thenComparingInt(it -> it.guard().condition().text().length()))
+                                        .thenComparingInt(
+                                                it -> it.guard().condition().text().length()))
                         .orElseThrow();
         return new Entry(best, Arrays.stream(penalties).map(it -> StrictMath.exp(-2 * it)).sum());
     }

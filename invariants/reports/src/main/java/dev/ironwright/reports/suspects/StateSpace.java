@@ -1,7 +1,5 @@
 package dev.ironwright.reports.suspects;
 
-import com.google.common.primitives.ImmutableIntArray;
-
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.ids.LongIndex;
 import dev.ironwright.explorer.rows.Row;
@@ -27,6 +25,7 @@ final class StateSpace {
     /// The work of computing an edge, and of running the model for a new input, in the units of
     /// [Budget].
     private static final int EDGE_WORK = 20;
+
     private static final int EVALUATION_WORK = 300;
 
     private static final int MAX_INITIAL_STATES = 100_000;

@@ -83,7 +83,8 @@ final class StepLabels {
         if (local == null) {
             labels.add(new Label(labels.size(), step, null));
         } else {
-            var same = labelsByAction.computeIfAbsent(local.branch().action(), _ -> new ArrayList<>());
+            var same =
+                    labelsByAction.computeIfAbsent(local.branch().action(), _ -> new ArrayList<>());
             same.add(new Label(labels.size(), step, local.storedAt(same.size())));
             labels.add(same.getLast());
         }

@@ -1,5 +1,8 @@
 package dev.ironwright.reports.suspects;
 
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
+
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
@@ -12,9 +15,6 @@ import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.reports.explain.OutcomeLines;
 import dev.ironwright.reports.explain.StepInputs;
 import dev.ironwright.reports.suspects.LocalStep.Branch;
-
-import com.google.common.collect.Interner;
-import com.google.common.collect.Interners;
 
 import java.util.List;
 import java.util.Optional;

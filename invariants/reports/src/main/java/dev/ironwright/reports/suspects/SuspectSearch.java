@@ -34,7 +34,8 @@ final class SuspectSearch {
         var task = Watchdog.startDaemon("suspects", this::analyze);
         long stepNanos = Plan.DEFAULT.stepTime().toNanos();
         try {
-            return Watchdog.await(task, () -> !control.stopped() && tables.hanging(stepNanos).isEmpty())
+            return Watchdog.await(
+                            task, () -> !control.stopped() && tables.hanging(stepNanos).isEmpty())
                     ? Watchdog.resultOf(task)
                     : Suspects.none(control.stopped() ? Basis.CANCELLED : Basis.UNAVAILABLE);
         } catch (Budget.Ended e) {

@@ -61,19 +61,29 @@ final class Term {
     }
 
     Term part(String suffix, String partField, Selector selector) {
-        return new Term(text + suffix, textBefore + suffix, partField, isOutput, depth + 1, step -> {
-            var whole = at(step);
-            return whole == null ? null : selector.select(whole, step);
-        });
+        return new Term(
+                text + suffix,
+                textBefore + suffix,
+                partField,
+                isOutput,
+                depth + 1,
+                step -> {
+                    var whole = at(step);
+                    return whole == null ? null : selector.select(whole, step);
+                });
     }
 
     /// Returns the size of a collection or a map.
     Term size() {
-        return part(SIZE, field + SIZE, (whole, _) -> switch (whole) {
-            case Map<?, ?> map -> map.size();
-            case Collection<?> elements -> elements.size();
-            default -> null;
-        });
+        return part(
+                SIZE,
+                field + SIZE,
+                (whole, _) ->
+                        switch (whole) {
+                            case Map<?, ?> map -> map.size();
+                            case Collection<?> elements -> elements.size();
+                            default -> null;
+                        });
     }
 
     boolean isSize() {

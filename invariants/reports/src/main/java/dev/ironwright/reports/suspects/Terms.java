@@ -43,7 +43,8 @@ final class Terms {
     List<Term> at(LocalStep step) {
         var roots = parametersOf(step);
         var keys = new ArrayList<>(roots);
-        keys.add(Term.input("at.index()", "me", it -> it.host() == null ? null : it.host().index()));
+        keys.add(
+                Term.input("at.index()", "me", it -> it.host() == null ? null : it.host().index()));
         roots.add(Term.input("self", "self", LocalStep::self));
         roots.add(Term.output("next", "self", it -> it.move().next()));
         var input = inputOf(step);
@@ -90,12 +91,14 @@ final class Terms {
 
     private static @Nullable Term inputOf(LocalStep step) {
         return switch (step.action()) {
-            case Receive<?, ?> _ -> Term.input("in", "in", it -> ((Packet<?>) it.input()).message());
+            case Receive<?, ?> _ ->
+                    Term.input("in", "in", it -> ((Packet<?>) it.input()).message());
             case ReadInbox<?, ?> _ ->
                     Term.input("inbox", "inbox", it -> ((Inbox<?>) it.input()).messages().toList());
             case ReadHosts<?, ?> _ ->
                     Term.input("hosts", "hosts", it -> ((Hosts<?>) it.input()).states().toList());
-            case PairAction<?, ?> _ -> Term.input("other", "other", it -> ((At<?>) it.input()).state());
+            case PairAction<?, ?> _ ->
+                    Term.input("other", "other", it -> ((At<?>) it.input()).state());
             case HostSharedAction<?, ?> _ -> Term.input("shared", "shared", LocalStep::input);
             case null, default -> null;
         };
@@ -109,14 +112,17 @@ final class Terms {
 
     private static Term firstSent(Class<?> type) {
         var text = "sent " + type.getSimpleName();
-        return Term.output(text, text, step -> {
-            for (var send : step.move().sent()) {
-                if (type.isInstance(send.message())) {
-                    return send.message();
-                }
-            }
-            return null;
-        });
+        return Term.output(
+                text,
+                text,
+                step -> {
+                    for (var send : step.move().sent()) {
+                        if (type.isInstance(send.message())) {
+                            return send.message();
+                        }
+                    }
+                    return null;
+                });
     }
 
     private void collect(Term created, LocalStep step, List<Term> keys, List<Term> terms) {
@@ -137,7 +143,8 @@ final class Terms {
         switch (value) {
             case HostId _ -> {}
             case Record _ ->
-                    Records.components(value.getClass()).forEach(it -> parts.add(fieldOf(whole, it)));
+                    Records.components(value.getClass())
+                            .forEach(it -> parts.add(fieldOf(whole, it)));
             case Optional<?> _ -> parts.add(contentOf(whole));
             case Map<?, ?> _ -> {
                 parts.add(whole.size());
@@ -160,41 +167,58 @@ final class Terms {
     /// The cases of a sealed type can have fields of the same name, which are then one term.
     private static Term fieldOf(Term whole, RecordComponent field) {
         var name = field.getName();
-        return whole.part("." + name, name, (value, _) -> {
-            if (value instanceof Record) {
-                for (var each : Records.components(value.getClass())) {
-                    if (each.getName().equals(name)) {
-                        return Records.get(each, value);
+        return whole.part(
+                "." + name,
+                name,
+                (value, _) -> {
+                    if (value instanceof Record) {
+                        for (var each : Records.components(value.getClass())) {
+                            if (each.getName().equals(name)) {
+                                return Records.get(each, value);
+                            }
+                        }
                     }
-                }
-            }
-            return null;
-        });
+                    return null;
+                });
     }
 
     private static Term elementOf(Term whole, Term key) {
-        return whole.part("[" + key.text + "]", whole.field, (value, step) -> {
-            var index = key.at(step);
-            if (value instanceof List<?> list) {
-                return index instanceof Integer i && i >= 0 && i < list.size() ? list.get(i) : null;
-            }
-            return value instanceof Map<?, ?> map
-                            && index != null
-                            && Comparisons.contains(map.keySet(), index)
-                    ? map.get(index)
-                    : null;
-        });
+        return whole.part(
+                "[" + key.text + "]",
+                whole.field,
+                (value, step) -> {
+                    var index = key.at(step);
+                    if (value instanceof List<?> list) {
+                        return index instanceof Integer i && i >= 0 && i < list.size()
+                                ? list.get(i)
+                                : null;
+                    }
+                    return value instanceof Map<?, ?> map
+                                    && index != null
+                                    && Comparisons.contains(map.keySet(), index)
+                            ? map.get(index)
+                            : null;
+                });
     }
 
     private static Term contentOf(Term whole) {
-        return whole.part(".get", whole.field, (value, _) -> value instanceof Optional<?> it ? it.orElse(null) : null);
+        return whole.part(
+                ".get",
+                whole.field,
+                (value, _) -> value instanceof Optional<?> it ? it.orElse(null) : null);
     }
 
     private static Term lastOf(Term whole) {
-        return whole.part(".last", whole.field, (value, _) -> value instanceof List<?> it && !it.isEmpty() ? it.getLast() : null);
+        return whole.part(
+                ".last",
+                whole.field,
+                (value, _) -> value instanceof List<?> it && !it.isEmpty() ? it.getLast() : null);
     }
 
     private static Term maxOf(Term whole) {
-        return whole.part(".max", whole.field, (value, _) -> value instanceof Collection<?> it ? Comparisons.max(it) : null);
+        return whole.part(
+                ".max",
+                whole.field,
+                (value, _) -> value instanceof Collection<?> it ? Comparisons.max(it) : null);
     }
 }

@@ -27,7 +27,9 @@ final class Units {
         var steps = shuffled.subList(0, Math.min(shuffled.size(), SAMPLED_STEPS));
         var numbers = new LinkedHashSet<Term>();
         for (var step : steps.subList(0, Math.min(steps.size(), STEPS_FOR_TERMS))) {
-            terms.at(step).stream().filter(it -> it.at(step) instanceof Number).forEach(numbers::add);
+            terms.at(step).stream()
+                    .filter(it -> it.at(step) instanceof Number)
+                    .forEach(numbers::add);
         }
         for (var target : numbers) {
             var before = terms.before(target);
