@@ -9,6 +9,7 @@ import dev.ironwright.reports.suspects.Behaviour.Grain;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -107,15 +108,16 @@ final class ParallelSearch {
                 count(reachesState[state], stateCounts);
             }
         }
-        var featureCounts = new int[Grain.values().length][setCount];
+        var featureCounts = new EnumMap<Grain, int[]>(Grain.class);
         for (int feature = 0; feature < keepsFeature.length; feature++) {
-            count(keepsFeature[feature], featureCounts[graph.grains.get(feature).ordinal()]);
+            var counts = featureCounts.computeIfAbsent(graph.grains.get(feature), _ -> new int[setCount]);
+ count(keepsFeature[feature], counts);
         }
         var results = new ArrayList<Optional<Remainder>>();
         for (int i = 0; i < setCount; i++) {
             var features = EnumMultiset.create(Grain.class);
-            for (var grain : Grain.values()) {
-                features.add(grain, featureCounts[grain.ordinal()][i]);
+            for (var entry : featureCounts.entrySet()) {
+                features.add(entry.getKey(), entry.getValue()[i]);
             }
             boolean isSafe = (safe >>> i & 1) != 0;
             results.add(
