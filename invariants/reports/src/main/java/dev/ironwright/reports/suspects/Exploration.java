@@ -4,7 +4,6 @@ import com.google.common.primitives.Ints;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.reports.suspects.StepLabels.Label;
 
 import java.util.ArrayList;
@@ -23,7 +22,6 @@ final class Exploration {
     /// A walk prefers an action or a tick to a fault by this factor.
     private static final int ACTION_WEIGHT = 8;
 
-    private final Instance instance;
     private final StateSpace space;
     private final List<Label> traceSteps = new ArrayList<>();
     private final List<Integer> queue = new ArrayList<>();
@@ -35,8 +33,7 @@ final class Exploration {
     private int size;
 
     /// @throws Budget.Ended if the trace is no counterexample
-    Exploration(Instance instance, StateSpace space, Trace trace) {
-        this.instance = instance;
+    Exploration(StateSpace space, Trace trace) {
         this.space = space;
         for (int state : space.initialStates()) {
             visit(state);

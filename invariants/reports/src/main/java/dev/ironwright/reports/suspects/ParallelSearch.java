@@ -110,8 +110,10 @@ final class ParallelSearch {
         }
         var featureCounts = new EnumMap<Grain, int[]>(Grain.class);
         for (int feature = 0; feature < keepsFeature.length; feature++) {
-            var counts = featureCounts.computeIfAbsent(graph.grains.get(feature), _ -> new int[setCount]);
- count(keepsFeature[feature], counts);
+            var counts =
+                    featureCounts.computeIfAbsent(
+                            graph.grains.get(feature), _ -> new int[setCount]);
+            count(keepsFeature[feature], counts);
         }
         var results = new ArrayList<Optional<Remainder>>();
         for (int i = 0; i < setCount; i++) {

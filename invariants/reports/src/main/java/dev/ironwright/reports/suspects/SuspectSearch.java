@@ -62,7 +62,7 @@ final class SuspectSearch {
         }
         var reader = new StepReader(instance, new OutcomeLines(instance.model()));
         var space = new StateSpace(tables, reader, budget);
-        var exploration = new Exploration(instance, space, trace);
+        var exploration = new Exploration(space, trace);
         var graph = exploration.graph(new Behaviour(tables, claim.get()));
         var candidates = new Candidates(reader, space.labels(), exploration.traceSteps(), budget);
         var ranked =
