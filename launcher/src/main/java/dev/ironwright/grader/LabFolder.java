@@ -37,8 +37,24 @@ public record LabFolder(Path path) {
     }
 
     public boolean isLab() {
+        return definitionFile().isPresent();
+    }
+
+    private Optional<Path> definitionFile() {
         return Stream.of(path, path.resolve(PublicLab.GRADING_FOLDER))
-                .anyMatch(folder -> Files.isRegularFile(folder.resolve(CourseLab.DEFINITION_FILE)));
+                .map(folder -> folder.resolve(CourseLab.DEFINITION_FILE))
+                .filter(Files::isRegularFile)
+                .findFirst();
+    }
+
+    /// Returns false if the lab turns suspects off, or if its definition cannot be read.
+    public boolean allowsSuspects() {
+        var file = definitionFile().orElse(path.resolve(CourseLab.DEFINITION_FILE));
+        try {
+            return new LabJsonParser(file.toString(), TextFile.read(file)).allowsSuspects();
+        } catch (IOException | LabException _) {
+            return false;
+        }
     }
 
     /// Returns the handout or, in a lab without one, the model that each student receives.

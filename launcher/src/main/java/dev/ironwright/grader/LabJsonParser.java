@@ -38,6 +38,7 @@ final class LabJsonParser {
     private record Lab(
             @Nullable String title,
             @Nullable List<String> files,
+            @Nullable JsonElement suspects,
             @Nullable List<JsonElement> levels) {}
 
     private record Level(
@@ -62,6 +63,7 @@ final class LabJsonParser {
 
     private final String fileName;
     private final Lab lab;
+    private final boolean allowsSuspects;
 
     LabJsonParser(String fileName, String text) {
         this.fileName = fileName;
@@ -71,6 +73,7 @@ final class LabJsonParser {
         } catch (JsonParseException e) {
             throw invalid("the file", "JSON: " + e.getMessage());
         }
+        allowsSuspects = flag("suspects", lab.suspects, true);
     }
 
     String title() {
@@ -81,6 +84,10 @@ final class LabJsonParser {
         return nonEmpty("files", lab.files, "the files that students submit");
     }
 
+    boolean allowsSuspects() {
+        return allowsSuspects;
+    }
+
     List<LabLevel> levels() {
         return Values.map(
                 nonEmpty("levels", lab.levels, "levels"),
@@ -88,14 +95,12 @@ final class LabJsonParser {
     }
 
     private LabLevel levelOf(Level level) {
-        if (level.hidden != null && !(level.hidden instanceof JsonPrimitive it && it.isBoolean())) {
-            throw invalid("hidden", "true or false");
-        }
+        boolean isHidden = flag("hidden", level.hidden, false);
         return new LabLevel(
                 given("name", level.name),
                 count("points", given("points", level.points), MAX_POINTS),
                 taskOf(level),
-                level.hidden != null && level.hidden.getAsBoolean(),
+                isHidden,
                 configurationsOf(level),
                 timeLimit(requireNonNullElse(level.time, "10s")),
                 optionalCount("depth", level.depth, Integer.MAX_VALUE),
@@ -152,6 +157,13 @@ final class LabJsonParser {
             throw invalid(key, "a .scenario file that is also listed in `files`");
         }
         return name;
+    }
+
+    private boolean flag(String key, @Nullable JsonElement json, boolean defaultValue) {
+        if (json != null && !(json instanceof JsonPrimitive it && it.isBoolean())) {
+            throw invalid(key, "true or false");
+        }
+        return json == null ? defaultValue : json.getAsBoolean();
     }
 
     private int optionalCount(String key, @Nullable String text, int defaultValue) {

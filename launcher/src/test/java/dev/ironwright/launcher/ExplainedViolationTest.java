@@ -24,7 +24,11 @@ import java.util.Set;
 class ExplainedViolationTest {
 
     /// Returns the output as it was at each flush, and at the end.
-    private static List<String> run(Map<String, String> variables, String... arguments) {
+    static List<String> run(Map<String, String> variables, String... arguments) {
+        return run(12, variables, arguments);
+    }
+
+    static List<String> run(int exitCode, Map<String, String> variables, String... arguments) {
         var snapshots = new ArrayList<String>();
         var bytes =
                 new ByteArrayOutputStream() {
@@ -38,7 +42,7 @@ class ExplainedViolationTest {
                 new ProcessEnvironment(
                         variables, Set.of(), ProcessEnvironment.DisplayAvailability.MISSING);
         assertEquals(
-                12,
+                exitCode,
                 new CommandDispatcher(new Console(out, out, environment)).run(List.of(arguments)));
         out.flush();
         return snapshots;

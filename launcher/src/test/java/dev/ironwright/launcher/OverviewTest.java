@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /// Tests the overview of a trace in the terminal and in the exported page.
 class OverviewTest {
 
-    private static final Pattern ROW = Pattern.compile("(?m)^ [ *][|!] {0,2}(\\d+)  ");
+    private static final Pattern ROW = Pattern.compile("(?m)^  [|!] {0,2}(\\d+)  ");
 
     private static final String BROWSE =
             """
@@ -22,7 +22,6 @@ class OverviewTest {
             const keys = all("#overview > .step").map(it => parseInt(it.innerText)).join(" ");
             all("#overview .loss").at(-1).click();
             const code = byId("step-code").innerText;
-            const links = all("#overview .link").map(it => it.innerText.slice(2)).join("\\n");
             const folded = all("#overview details").at(-1);
             // The page opened it to show the initial state.
             folded.open = false;
@@ -30,7 +29,7 @@ class OverviewTest {
             const hidesSequence = byId("diagram").offsetHeight === 0;
             byId("show-sequence").click();
             return {
-              keys, code, links, expands: folded.open,
+              keys, code, expands: folded.open,
               switches: hidesSequence && byId("diagram").offsetHeight > 0,
             };
             """;
@@ -54,7 +53,7 @@ class OverviewTest {
         var check = findLostLog();
         assertTrue(check.out().contains("\n  term 1\n"), check::out);
         assertTrue(
-                check.out().lines().anyMatch(it -> it.matches(" \\*!.*CopyEntry +log \\[.*")),
+                check.out().lines().anyMatch(it -> it.matches("  !.*CopyEntry +log \\[.*")),
                 check::out);
         assertEquals(keyStepsOf(check), keyStepsOf(Run.of("trace", traceFile())));
         assertTrue(
@@ -77,15 +76,6 @@ class OverviewTest {
         var seen = browser.evaluate(page, BROWSE);
         assertEquals(String.join(" ", keyStepsOf(check)), seen.get("keys").getAsString());
         assertTrue(seen.get("code").getAsString().contains("CopyEntry"));
-        var links = seen.get("links").getAsString().lines().toList();
-        var printed = check.out().replaceAll("\\R  \\| {9}(?=[^ └])", " ");
-        assertEquals(
-                printed.lines()
-                        .filter(it -> it.contains("└ "))
-                        .map(it -> it.substring(it.indexOf("└ ") + 2))
-                        .toList(),
-                links);
-        assertEquals(5, links.size());
         assertTrue(seen.get("expands").getAsBoolean());
         assertTrue(seen.get("switches").getAsBoolean());
     }
@@ -94,7 +84,7 @@ class OverviewTest {
     @Test
     void sharedVariablesHaveAnOverview() {
         var run = Run.of("check", "missionaries");
-        assertTrue(run.out().contains("Overview (11 steps; * marks 5 relevant steps):"), run::out);
+        assertTrue(run.out().contains("Overview (11 steps):"), run::out);
         assertEquals("12", keyStepsOf(run).getLast());
     }
 }

@@ -196,7 +196,8 @@ class StallReportsTest {
         for (var report : List.of(document.summaryReport(), document.fullReport())) {
             assertTrue(report.warnings().toString().contains("a seeded crash"), report::toString);
         }
-        var traces = new CheckJson.CheckTraces(Optional.empty(), List.of(), List.of());
+        var traces =
+                new CheckJson.CheckTraces(Optional.empty(), List.of(), List.of(), Optional.empty());
         var json = Json.serialize(CheckJson.of(RETRIES, model, result, traces, List.of(), false));
         assertTrue(json.contains("\"kind\":\"random-search-failed\""), json);
     }

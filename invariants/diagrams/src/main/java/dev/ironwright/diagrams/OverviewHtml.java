@@ -4,7 +4,9 @@ import dev.ironwright.diagrams.page.Html;
 import dev.ironwright.diagrams.picture.OverviewTable;
 import dev.ironwright.protocols.Shape;
 import dev.ironwright.reports.intervention.HostStatus;
+import dev.ironwright.reports.overview.SuspectWording;
 import dev.ironwright.reports.overview.TraceOverview;
+import dev.ironwright.reports.suspects.Suspect;
 
 import java.util.Locale;
 
@@ -20,6 +22,27 @@ record OverviewHtml(OverviewTable table) {
                         isPreferred ? "" : " hidden",
                         header,
                         Html.join(table.sections(), this::sectionHtml));
+    }
+
+    /// Returns the list of suspects, which is visible with either diagram.
+    String renderSuspects() {
+        return table.subject()
+                .suspects()
+                .map(it ->
+                        "<div id=\"suspects\">%s%s</div>"
+                                .formatted(
+                                        Html.join(it.ranked(), this::suspectHtml),
+                                        Html.element("small", SuspectWording.describeLimits(it))))
+                .orElse("");
+    }
+
+    private String suspectHtml(Suspect suspect) {
+        var row = table.overview().rows().get(suspect.stateIndex());
+        return "<p><a href=\"#%1$s\">* Step %1$s, %2$s</a> %3$s</p>"
+                .formatted(
+                        row.number(),
+                        Html.escape(row.title()),
+                        Html.escape(SuspectWording.describe(suspect)));
     }
 
     private String sectionHtml(OverviewTable.Section section) {
@@ -38,10 +61,12 @@ record OverviewHtml(OverviewTable table) {
         var title = Html.element("b", row.number() + " " + row.title());
         var caption = Html.join(table.captionOf(row), OverviewHtml::detailHtml);
         var cells = Html.join(table.cellsOf(row), OverviewHtml::cellHtml);
-        var link =
-                row.link().map(it -> "<p class=\"link\">" + Html.escape("* " + it.text()) + "</p>");
+        var suspect =
+                row.suspect()
+                        .map(it -> Html.escape("* " + SuspectWording.describe(it)))
+                        .map(it -> "<p class=\"suspect\">" + it + "</p>");
         return "<div class=\"step%s\"><p>%s%s</p>%s<div class=\"cells\">%s</div></div>\n"
-                .formatted(row.hasLoss() ? " loss" : "", title, caption, link.orElse(""), cells);
+                .formatted(row.hasLoss() ? " loss" : "", title, caption, suspect.orElse(""), cells);
     }
 
     private static String detailHtml(TraceOverview.Detail detail) {

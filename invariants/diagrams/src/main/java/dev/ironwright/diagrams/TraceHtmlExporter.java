@@ -95,19 +95,31 @@ final class TraceHtmlExporter {
     }
 
     private String viewerHtml(Optional<ModelSummary> summary) {
-        var overview = OverviewTable.of(exportableTrace.subject(), Optional.empty());
+        var overview =
+                new OverviewHtml(OverviewTable.of(exportableTrace.subject(), Optional.empty()));
         return Html.fill(
                 "viewer.html",
                 Map.of(
-                        "strip", stripHtml(),
-                        "code", summary.map(StepCodeHtml::render).orElse(""),
-                        "overview", new OverviewHtml(overview).render(),
-                        "steps", stepsHtml(),
-                        "diagram", SvgPen.renderSvg(SequenceDrawing.ofWholeDiagram(layout)),
-                        "states", statesHtml(),
-                        "pictures", picturesHtml(),
-                        "header", SvgPen.renderSvg(SequenceDrawing.ofHeaderOnly(layout)),
-                        "notes", notesHtml()));
+                        "strip",
+                        stripHtml(),
+                        "code",
+                        summary.map(StepCodeHtml::render).orElse(""),
+                        "overview",
+                        overview.render(),
+                        "suspects",
+                        overview.renderSuspects(),
+                        "steps",
+                        stepsHtml(),
+                        "diagram",
+                        SvgPen.renderSvg(SequenceDrawing.ofWholeDiagram(layout)),
+                        "states",
+                        statesHtml(),
+                        "pictures",
+                        picturesHtml(),
+                        "header",
+                        SvgPen.renderSvg(SequenceDrawing.ofHeaderOnly(layout)),
+                        "notes",
+                        notesHtml()));
     }
 
     /// Returns the strip. Its attributes are the edges of its states, as fractions of its width.

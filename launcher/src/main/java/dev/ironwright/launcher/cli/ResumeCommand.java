@@ -14,6 +14,7 @@ import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.cli.common.TerminalSuspects;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.reports.ExpectedVerdict;
@@ -55,6 +56,7 @@ final class ResumeCommand implements Command {
                         AcceptedDoubts.option(),
                         OptionSpecs.formatOption(),
                         OptionSpecs.traceFileOption(),
+                        TerminalSuspects.option(),
                         OutputFile.forceOption(),
                         OptionSpecs.flagOption(
                                 "--coverage", "prints which actions and claims were exercised"));

@@ -57,7 +57,7 @@ public record ProcessEnvironment(
     }
 
     /// The environment of a command that another program calls: it has no terminal or display,
-    /// and spends no time on explanations.
+    /// and spends no time on explanations or suspects.
     public static ProcessEnvironment withoutTerminal() {
         return new ProcessEnvironment(
                 Map.of(NO_EXPLAIN, "1"), Set.of(), DisplayAvailability.MISSING);

@@ -22,6 +22,8 @@ import java.util.Optional;
 /// @param obstacles Each element explains why a goal was not reached.
 /// @param boundedBy These constraints and clock bounds limited the search.
 /// @param violations With `--keep-going`, this lists every violation.
+/// @param suspects These are the suspect steps of the counterexample. The key requires
+///     `--suspects on` and a safety violation, and is absent in a lab that turns suspects off.
 /// @param undecided These liveness claims and goals were left undecided, because the check
 ///     ended early or was symbolic.
 /// @param diagramNodes After a symbolic search, this is the size of its decision diagram. After
@@ -43,6 +45,7 @@ public record CheckJson(
         PruningJson pruning,
         List<BoundJson> boundedBy,
         List<ViolationJson> violations,
+        Optional<SuspectsJson> suspects,
         Optional<List<String>> undecided,
         @Nullable Long diagramNodes,
         @Nullable SymbolicTrialJson symbolicTrial,
@@ -59,7 +62,8 @@ public record CheckJson(
     public record CheckTraces(
             Optional<JsonObject> counterexample,
             List<ObstacleJson> obstacles,
-            List<ViolationJson> violations) {}
+            List<ViolationJson> violations,
+            Optional<SuspectsJson> suspects) {}
 
     /// Returns the output of a check that reached a verdict.
     ///
@@ -86,6 +90,7 @@ public record CheckJson(
                 PruningJson.of(report.remarks().edge()),
                 BoundJson.of(report.instance()),
                 traces.violations(),
+                traces.suspects(),
                 Optional.of(checkResult.undecidedClaimNames()),
                 report.census().symbolic().map(Census.Symbolic::nodes).orElse(null),
                 checkResult.symbolicTrial().map(SymbolicTrialJson::of).orElse(null),
@@ -130,6 +135,7 @@ public record CheckJson(
                 PruningJson.of(Edge.NONE),
                 /* boundedBy= */ List.of(),
                 /* violations= */ List.of(),
+                /* suspects= */ Optional.empty(),
                 /* undecided= */ Optional.empty(),
                 /* diagramNodes= */ null,
                 /* symbolicTrial= */ null,

@@ -42,6 +42,8 @@ import java.util.Optional;
 /// @param warnings These are the warnings of the simulation and about the sources.
 /// @param lasso If a liveness claim is violated, this describes the loop of the
 ///     counterexample.
+/// @param suspects These are the suspect steps of the counterexample. The key requires
+///     `--suspects on` and a safety violation, and is absent in a lab that turns suspects off.
 /// @param error This describes the error. The key is present only if the verdict is `error`.
 public record SimulationJson(
         String model,
@@ -64,6 +66,7 @@ public record SimulationJson(
         List<WarningJson> warnings,
         LivenessJson.@Nullable LassoLoop lasso,
         Optional<StallsJson> stalls,
+        Optional<SuspectsJson> suspects,
         Optional<ErrorJson> error) {
 
     /// The lengths of the walks, in states.
@@ -96,7 +99,8 @@ public record SimulationJson(
             String modelName,
             Loaded model,
             SimulationDocument document,
-            Optional<JsonObject> trace) {
+            Optional<JsonObject> trace,
+            Optional<SuspectsJson> suspects) {
         var instance = document.instance();
         var report = document.walkReport();
         var walkLengths = report.lengths();
@@ -131,6 +135,7 @@ public record SimulationJson(
                         ? LivenessJson.lassoLoop(instance, it)
                         : null,
                 StallsJson.of(modelName, model, instance, document.result().stalls()),
+                suspects,
                 ErrorJson.of(report.verdict(), model.sources()));
     }
 

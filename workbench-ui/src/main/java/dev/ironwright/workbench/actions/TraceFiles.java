@@ -13,6 +13,7 @@ import dev.ironwright.reports.itf.StoredStall;
 import dev.ironwright.reports.itf.TraceInterventions;
 import dev.ironwright.reports.itf.TraceNote;
 import dev.ironwright.reports.itf.TraceOrigin;
+import dev.ironwright.reports.overview.TraceOverview;
 import dev.ironwright.workbench.explore.ExploreViewModel;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
@@ -209,8 +210,11 @@ public final class TraceFiles {
         var visibleSequence = CondensedSequence.of(workbench.trace());
         var fullSequence = workbench.trace().sequenceDiagramProperty().get();
         var pageParts = pageContents.pageParts(trace, isShown, file);
+        var overview =
+                trace.overviewSubject()
+                        .withSuspectsOf(workbench.explore().suspects().analysedTrace());
         return () -> {
-            var exportable = pageParts.apply(toExportable(trace, execution, isOwnPath));
+            var exportable = pageParts.apply(toExportable(trace, overview, execution, isOwnPath));
             return isShown
                     ? exportable.withFullSequence(fullSequence).withVisibleSequence(visibleSequence)
                     : exportable;
@@ -255,9 +259,9 @@ public final class TraceFiles {
     /// @param isOwnPath whether the user chose the steps, so that no check reproduces them
     private static ExportableTrace toExportable(
             DisplayedTrace displayedTrace,
+            TraceOverview.Subject overview,
             Optional<ManualExecution> manualExecution,
             boolean isOwnPath) {
-        var overview = displayedTrace.overviewSubject();
         var subject = displayedTrace.configuredModel();
         var detail = displayedTrace.violationDetail();
         boolean hasValues = displayedTrace.outcome() == TraceOutcome.VIOLATED && !detail.isEmpty();

@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 
 import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.explore.AskViewModel;
+import dev.ironwright.workbench.explore.SuspectsViewModel;
 import dev.ironwright.workbench.session.WorkbenchViewModel;
 
 import javafx.beans.Observable;
@@ -42,6 +43,7 @@ final class StopCommand {
         var claims = workbench.claims();
         var playback = workbench.explore().playback();
         var ask = workbench.explore().ask();
+        var suspects = workbench.explore().suspects();
         var lab = workbench.course().lab();
         var analyses = workbench.analyses();
         var all =
@@ -58,6 +60,10 @@ final class StopCommand {
                                 ask.statusProperty()
                                         .map(AskViewModel.Status.Searching.class::isInstance),
                                 ask::cancel),
+                        new Work(
+                                suspects.statusProperty()
+                                        .map(SuspectsViewModel.Status.Searching.class::isInstance),
+                                suspects::cancel),
                         new Work(
                                 lab.gradingStateProperty().map(_ -> lab.isGrading()),
                                 lab::cancelGrading));

@@ -114,6 +114,7 @@ public final class ExploreView extends StackPane {
         addEventFilter(KeyEvent.KEY_PRESSED, this::turnPage);
         addEventFilter(KeyEvent.KEY_PRESSED, new StepKeys(viewModel));
         viewModel.traceViewModel().displayedTraceProperty().subscribe(this::showOutcome);
+        visibleProperty().subscribe(viewModel.suspects()::setVisible);
     }
 
     private void showOutcome(Optional<DisplayedTrace> trace) {
@@ -191,6 +192,7 @@ public final class ExploreView extends StackPane {
     /// rearranges them whenever the mode changes.
     private void arrangePanesByMode(ObservableValue<Palette> palette) {
         var networkBar = new NetworkBar(viewModel);
+        var suspectsBar = new SuspectsBar(viewModel.suspects());
         var hostsHolder = new StackPane();
         var diagramHolder = new StackPane();
         diagramHolder.setMinHeight(90);
@@ -215,7 +217,7 @@ public final class ExploreView extends StackPane {
                     } else {
                         hostsHolder.getChildren().setAll(hostsView);
                         diagramHolder.getChildren().setAll(diagramPane);
-                        bottomBars.getChildren().setAll(networkBar, captionPane);
+                        bottomBars.getChildren().setAll(suspectsBar, networkBar, captionPane);
                         removeEventFilter(KeyEvent.KEY_PRESSED, presentationKeys);
                     }
                 });

@@ -61,6 +61,7 @@ public final class ExploreViewModel {
     private final PlaybackViewModel playback;
     private final InspectionViewModel inspection;
     private final PresentationViewModel presentation;
+    private final SuspectsViewModel suspects;
     private final NetworkViewModel network = new NetworkViewModel(this);
     private final BooleanProperty bugHuntMode = new SimpleBooleanProperty();
     private final BooleanProperty presentationMode = new SimpleBooleanProperty();
@@ -86,6 +87,7 @@ public final class ExploreViewModel {
                 new InspectionViewModel(
                         threads, traceViewModel.showsCodeProperty(), presentationMode);
         presentation = new PresentationViewModel(this, services, threads);
+        suspects = new SuspectsViewModel(this, threads);
         bugHuntMode.subscribe((_, _) -> session.get().ifPresent(_ -> onPositionChanged()));
         presentationMode.subscribe((_, _) -> session.get().ifPresent(_ -> onPositionChanged()));
     }
@@ -162,6 +164,10 @@ public final class ExploreViewModel {
 
     public PresentationViewModel presentation() {
         return presentation;
+    }
+
+    public SuspectsViewModel suspects() {
+        return suspects;
     }
 
     public NetworkViewModel network() {

@@ -7,6 +7,7 @@ import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.trace.CompareMenu;
 
 import javafx.beans.binding.Bindings;
+import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
@@ -32,6 +33,9 @@ final class MoreMenu extends MenuButton {
         var search = item("search-from-here", commands.searchFromHere());
         var compare = new CompareMenu(trace, commands.compareWithFile());
         var chains = item("chains", "Chains", sidebar::showChains);
+        var suspects = new CheckMenuItem("Find suspects");
+        suspects.setId("suspects-enabled");
+        suspects.selectedProperty().bindBidirectional(viewModel.suspects().enabledProperty());
         getItems()
                 .addAll(
                         undo,
@@ -44,6 +48,7 @@ final class MoreMenu extends MenuButton {
                         new SeparatorMenuItem(),
                         search,
                         compare,
+                        suspects,
                         item("state-machine", "State machine", diagrams::showStateMachine),
                         chains,
                         item("atomic-steps", commands.reduceTrace()),
@@ -64,6 +69,7 @@ final class MoreMenu extends MenuButton {
             redo.setDisable(!viewModel.explorationHistory().canRedo());
             search.setVisible(!viewModel.isSearchDisabled());
             compare.setVisible(!viewModel.isSearchDisabled());
+            suspects.setVisible(viewModel.suspects().isOffered());
             chains.setVisible(sidebar.hasChains());
         });
     }

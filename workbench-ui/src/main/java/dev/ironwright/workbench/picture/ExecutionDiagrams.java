@@ -60,6 +60,11 @@ public final class ExecutionDiagrams {
         historyViewModel.showStates(Optional.of(instance), trace.states(), stateIndex);
     }
 
+    /// Marks the suspects of a trace in its overview, or none.
+    public void markSuspects(Optional<TraceOverview.Subject> analysedTrace) {
+        overviewViewModel.markSuspects(analysedTrace);
+    }
+
     public void clear() {
         strip.clear();
         overviewViewModel.showTrace(Optional.empty());

@@ -3,8 +3,8 @@ package dev.ironwright.workbench.picture;
 import dev.ironwright.diagrams.picture.OverviewTable;
 import dev.ironwright.reports.TraceTree;
 import dev.ironwright.reports.intervention.HostStatus;
+import dev.ironwright.reports.overview.SuspectWording;
 import dev.ironwright.reports.overview.TraceOverview;
-import dev.ironwright.workbench.controls.FollowValueEvent;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.ShapeNodeFactory;
 import dev.ironwright.workbench.controls.StatusLabels;
@@ -239,7 +239,9 @@ final class OverviewGrid extends ScrollPane {
                                     + ": "
                                     + row.title()
                                     + details
-                                    + row.link().map(it -> ". " + it.text()).orElse(""));
+                                    + row.suspect()
+                                            .map(it -> ". Suspect. " + SuspectWording.describe(it))
+                                            .orElse(""));
                 }
             }
             if (!body.getChildren().equals(shown)) {
@@ -254,12 +256,11 @@ final class OverviewGrid extends ScrollPane {
             cells.getStyleClass().add("overview-cells");
             table.cellsOf(row).forEach(it -> cells.getChildren().add(createCell(it)));
             var node = new VBox(pinned(title), cells);
-            row.link()
+            row.suspect()
                     .ifPresent(it -> {
-                        var link = text("* " + it.text(), "overview-link");
-                        FollowValueEvent.fireOnClick(link, it.value());
-                        node.getChildren().add(1, pinned(new TextFlow(link)));
-                        node.getStyleClass().add("in-chain");
+                        var note = text("* " + SuspectWording.describe(it), "overview-suspect");
+                        node.getChildren().add(1, pinned(new TextFlow(note)));
+                        node.getStyleClass().add("suspect");
                     });
             node.setId("overview-step-" + row.number());
             node.getStyleClass().add("overview-row");

@@ -19,6 +19,7 @@ final class OverviewViewModel {
     private final ReadOnlyObjectWrapper<Integer> selectedStateIndex =
             new ReadOnlyObjectWrapper<>(0);
     private Optional<TraceOverview.Subject> subject = Optional.empty();
+    private Optional<TraceOverview.Subject> analysedTrace = Optional.empty();
     private Optional<String> groupField = Optional.empty();
     private boolean isViewVisible;
     private boolean isUpToDate;
@@ -51,6 +52,19 @@ final class OverviewViewModel {
         invalidate();
     }
 
+    /// Marks and unfolds the suspects of a trace whenever that trace is shown.
+    void markSuspects(Optional<TraceOverview.Subject> newAnalysedTrace) {
+        var before = markedSubject();
+        analysedTrace = newAnalysedTrace;
+        if (!markedSubject().equals(before)) {
+            invalidate();
+        }
+    }
+
+    private Optional<TraceOverview.Subject> markedSubject() {
+        return subject.map(it -> it.withSuspectsOf(analysedTrace));
+    }
+
     void selectState(int stateIndex) {
         selectedStateIndex.set(stateIndex);
     }
@@ -75,7 +89,7 @@ final class OverviewViewModel {
     private void computeIfVisible() {
         if (isViewVisible && !isUpToDate && subject.isPresent()) {
             isUpToDate = true;
-            var shown = subject.get();
+            var shown = markedSubject().orElseThrow();
             var field = groupField;
             job.start(() -> Optional.of(OverviewTable.of(shown, field)), table::set);
         }

@@ -31,13 +31,15 @@ public interface CourseService {
     /// @param instructions Markdown text
     /// @param submittedFiles the files that are graded, which need not exist yet
     /// @param gradeCommandLine the command that grades the same levels
+    /// @param allowsSuspects whether counterexamples may be shown with their suspects
     record Lab(
             Path folder,
             String title,
             String instructions,
             List<Path> submittedFiles,
             List<Level> levels,
-            String gradeCommandLine) {}
+            String gradeCommandLine,
+            boolean allowsSuspects) {}
 
     /// A separately graded part of a lab.
     record Level(String name, int maxPoints) {}

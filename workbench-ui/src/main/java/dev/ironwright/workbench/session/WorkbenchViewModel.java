@@ -15,6 +15,7 @@ import dev.ironwright.workbench.explore.ExplorationReplayer;
 import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.run.Banner;
 import dev.ironwright.workbench.services.BackendServices;
+import dev.ironwright.workbench.services.CourseService;
 import dev.ironwright.workbench.services.Settings;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.source.CompilationState;
@@ -77,6 +78,13 @@ public final class WorkbenchViewModel extends WindowState {
                         .bugHuntModeProperty()
                         .or(course.lab().labProperty().isNotEqualTo(Optional.empty()));
         trace().codeViewModel().concealsVariantProperty().bind(isExercise);
+        var suspects = explore().suspects();
+        suspects.persistIn(settings);
+        suspects.allowedByLabProperty()
+                .bind(
+                        course.lab()
+                                .labProperty()
+                                .map(it -> it.map(CourseService.Lab::allowsSuspects).orElse(true)));
 
         subscribeToChanges();
         source().compilationStateProperty().subscribe(this::exploreIfShown);

@@ -326,6 +326,10 @@ public final class TraceViewModel extends AbstractTraceSelection {
                 });
     }
 
+    public void closeComparison() {
+        comparisonViewModel.clear();
+    }
+
     /// Selects the same step number in both compared traces. If one trace is too short, its
     /// last step is selected.
     private void selectInBothTraces(int stateIndex) {

@@ -77,6 +77,8 @@ final class OpenWindow implements AutoCloseable {
                                 settings,
                                 threads,
                                 notices));
+        // The search takes up to seconds, so a test that needs suspects turns them on.
+        Fx.run(() -> model.explore().suspects().enabledProperty().set(false));
         stage = Fx.call(() -> show(width, height));
         await(model.library().loadingProperty(), loading -> !loading);
         until("the focus of the window", stage::isFocused);

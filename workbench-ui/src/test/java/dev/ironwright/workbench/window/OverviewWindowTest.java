@@ -28,21 +28,15 @@ import java.util.Optional;
 class OverviewWindowTest {
 
     @Test
-    void deepCounterexampleOpensAsItsChain() throws Exception {
+    void deepCounterexampleOpensAsItsOverview() throws Exception {
         try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
             var file = Path.of(getClass().getResource("truncates-early.itf.json").toURI());
             Fx.run(() -> window.model().open(file.toString()));
             window.until("the overview", () -> window.shows("#overview-step-19"));
             assertEquals(18, Fx.call(() -> window.all(".overview-row").size()));
-            assertEquals(9, Fx.call(() -> window.all(".in-chain").size()));
             assertEquals(
                     "! log [c] → []",
                     Fx.call(() -> ((Text) window.node(".overview-loss")).getText().strip()));
-
-            var link =
-                    Fx.call(() ->
-                            ((Text) window.node("#overview-step-12 .overview-link")).getText());
-            assertTrue(link.startsWith("* replica2.log = [] (line "), link);
 
             window.click("#overview-step-18");
             assertEquals(
@@ -135,7 +129,7 @@ class OverviewWindowTest {
             window.open(model.toString());
             window.setBound("ballots", "3");
             window.press(KeyCode.F5);
-            window.until("the overview", () -> window.shows(".explore .in-chain"));
+            window.until("the overview", () -> window.shows(".explore .overview-row"));
             window.screenshot("87-overview-lab");
             assertTrue(Fx.call(() -> window.shows(".explore .overview-loss")));
             assertEquals("By ballot", window.text("#overview-grouping"));

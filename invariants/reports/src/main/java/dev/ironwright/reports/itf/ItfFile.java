@@ -65,6 +65,11 @@ public record ItfFile(
         return new TraceOverview.Subject(instance, replayed, claimName, loopStart, stallMarks);
     }
 
+    /// Returns true if the trace was saved as an execution whose end violates a claim.
+    public boolean recordsViolation() {
+        return claimName.isPresent() && recordedVerdict.equals(claimName.map("violated "::concat));
+    }
+
     /// Instantiates a model with the recorded bounds and network. A parameter that the model gained
     /// later has the value that restores the earlier behavior.
     public Instance instantiate(Model model) {

@@ -11,10 +11,9 @@ import java.util.stream.IntStream;
 /// Selects the steps that an overview shows unfolded.
 ///
 /// In a trace of up to 20 steps, only runs of three or more ticks are folded. In a longer one, the
-/// key steps are those of the [ValueChain], the last step, the steps that mark a stall or a loop,
-/// and the latest 30 milestones. These are crashes, restarts, partitions, healings and steps that
-/// [remove data][FieldChange#isLoss]. Without a chain, changes of a view, a role or a list's
-/// length are milestones too.
+/// key steps are the suspects, the last step, the steps that mark a stall or a loop, and the latest
+/// 30 milestones. These are crashes, restarts, partitions, healings, steps that
+/// [remove data][FieldChange#isLoss], and changes of a view, a role or a list's length.
 final class KeySteps {
 
     /// Rows of this many steps fit on the screen.
@@ -30,16 +29,13 @@ final class KeySteps {
 
     /// Returns the indices of the key steps. Runs of ticks never count.
     ///
-    /// @param required the steps of the chain, and those that mark a stall or delimit a loop
-    /// @param hasChain whether a chain explains the trace, so that milestones are not needed
-    static BitSet select(
-            List<OverviewStep> steps, List<View> views, BitSet required, boolean hasChain) {
+    /// @param required the suspects, and the steps that mark a stall or delimit a loop
+    static BitSet select(List<OverviewStep> steps, List<View> views, BitSet required) {
         var selected = withoutTickRuns(steps);
         if (selected.cardinality() > MAX_UNFOLDED_STEPS) {
             selected.clear();
             IntStream.iterate(steps.size() - 1, i -> i >= 0, i -> i - 1)
-                    .filter(i ->
-                            isEvent(steps.get(i)) || (!hasChain && isMilestone(steps, views, i)))
+                    .filter(i -> isEvent(steps.get(i)) || isMilestone(steps, views, i))
                     .limit(MAX_MILESTONES)
                     .forEach(selected::set);
         }

@@ -7,14 +7,13 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Component;
-import dev.ironwright.reports.TraceEvent;
-import dev.ironwright.reports.TraceTree;
 import dev.ironwright.reports.ValueText;
 import dev.ironwright.reports.explain.Provenance;
 import dev.ironwright.reports.overview.TraceOverview.Detail;
 import dev.ironwright.reports.overview.TraceOverview.Row;
 import dev.ironwright.reports.overview.TraceOverview.Subject;
 import dev.ironwright.reports.overview.ViewField.View;
+import dev.ironwright.reports.suspects.Suspect;
 
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -25,7 +24,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Collectors;
 
 /// Writes the rows of a [TraceOverview].
 final class OverviewBuilder {
@@ -40,8 +38,6 @@ final class OverviewBuilder {
     private final Optional<ViewField> viewField;
     private final List<View> views;
     private final Provenance provenance;
-
-    private final ValueChain chain;
 
     /// The state after the step that explains a loop.
     private final OptionalInt focus;
@@ -66,15 +62,13 @@ final class OverviewBuilder {
                         ? viewField.get().viewsOf(steps)
                         : Collections.nCopies(steps.size(), View.NONE);
         provenance = new Provenance(subject.instance(), subject.trace());
-        chain = new ValueChain(provenance, steps, viewField);
-        finiteClaim.ifPresent(it -> chain.follow(it.name()));
         var start = subject.repetitionStart();
         focus = start.isEmpty() ? start : LoopFocus.find(subject.trace(), start.getAsInt());
     }
 
     TraceOverview build() {
         int loopStart = subject.loopStartIndex().orElse(steps.size());
-        var selected = KeySteps.select(steps, views, requiredSteps(loopStart), !chain.isEmpty());
+        var selected = KeySteps.select(steps, views, requiredSteps(loopStart));
         var rows = new ArrayList<Row>();
         rows.add(new Row(0, "", "", "start", List.of(), false, Optional.empty(), false));
         for (int i = 0; i < steps.size(); i++) {
@@ -85,17 +79,16 @@ final class OverviewBuilder {
                             : views.get(i).equals(View.NONE)
                                     ? rows.getLast().group()
                                     : viewField.orElseThrow().name() + " " + views.get(i).text();
-            var title = TraceEvent.of(step.step(), subject.instance()).describe();
             var host = step.host().map(HostId::toString).orElse("");
             rows.add(
                     new Row(
                             i + 1,
                             group,
                             host,
-                            title,
+                            subject.titleOf(i + 1),
                             detailsOf(i),
                             selected.get(i),
-                            linkOf(i + 1),
+                            suspectAt(i + 1),
                             step.step() instanceof Step.Tick));
         }
         var paths = candidates.stream().map(ViewField::path).toList();
@@ -110,32 +103,18 @@ final class OverviewBuilder {
             required.set(
                     i,
                     isMarked
-                            || chain.linkAt(i + 1).isPresent()
+                            || suspectAt(i + 1).isPresent()
                             || i == loopStart
                             || i == steps.size() - 1);
         }
         return required;
     }
 
-    private Optional<TraceOverview.Link> linkOf(int stateIndex) {
-        return chain.linkAt(stateIndex)
-                .map(link -> {
-                    var statements = provenance.sourceOf(link.value()).statements();
-                    var line =
-                            statements.isEmpty()
-                                    ? ""
-                                    : " (line " + statements.getFirst().number() + ")";
-                    var readers =
-                            chain.readersOf(link).stream()
-                                    .map(it -> String.valueOf(TraceTree.displayNumber(it)));
-                    var use =
-                            link.reader() == ValueChain.CLAIM
-                                    ? "read by " + subject.claimName().orElseThrow()
-                                    : (link.isTested() ? "decides step " : "used in step ")
-                                            + readers.collect(Collectors.joining(" → "));
-                    return new TraceOverview.Link(
-                            link.value(), provenance.describe(link.value()) + line + ", " + use);
-                });
+    private Optional<Suspect> suspectAt(int stateIndex) {
+        return subject.suspects().stream()
+                .flatMap(it -> it.ranked().stream())
+                .filter(it -> it.stateIndex() == stateIndex)
+                .findFirst();
     }
 
     private List<String> stallNotes(int index) {

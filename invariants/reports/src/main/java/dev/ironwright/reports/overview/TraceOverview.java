@@ -2,22 +2,26 @@ package dev.ironwright.reports.overview;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Reachable;
+import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.reports.ClaimKind;
 import dev.ironwright.reports.StallMarks;
 import dev.ironwright.reports.TextFormat;
+import dev.ironwright.reports.TraceEvent;
 import dev.ironwright.reports.TraceTree;
-import dev.ironwright.reports.flow.ValueLocation;
 import dev.ironwright.reports.intervention.HostStatus;
 import dev.ironwright.reports.intervention.ManualExecution;
 import dev.ironwright.reports.intervention.UserInterventions;
+import dev.ironwright.reports.suspects.Suspect;
+import dev.ironwright.reports.suspects.Suspects;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// The steps of a trace in brief, with the chain of values that leads to its claim's result. The
-/// terminal, the window and the HTML page all show these rows. The chain may omit the faulty step,
-/// so no row is called the cause.
+/// The steps of a trace in brief, with its suspects. The terminal, the window and the HTML page all
+/// show these rows.
 ///
 /// @param rows one row for each state, starting with the initial state
 /// @param groupField the field by which the rows are grouped, or the empty string
@@ -39,7 +43,7 @@ public record TraceOverview(List<Row> rows, String groupField, List<String> grou
     /// @param host the name of the step's host, or the empty string
     /// @param details the most important first
     /// @param isKey whether the row is unfolded
-    /// @param link present if the step is in the chain
+    /// @param suspect present if the step is a suspect, which is never folded
     public record Row(
             int stateIndex,
             String group,
@@ -47,7 +51,7 @@ public record TraceOverview(List<Row> rows, String groupField, List<String> grou
             String title,
             List<Detail> details,
             boolean isKey,
-            Optional<Link> link,
+            Optional<Suspect> suspect,
             boolean isTick) {
         public int number() {
             return TraceTree.displayNumber(stateIndex);
@@ -57,11 +61,6 @@ public record TraceOverview(List<Row> rows, String groupField, List<String> grou
             return details.stream().anyMatch(Detail::isLoss);
         }
     }
-
-    /// A value that a step of the chain wrote.
-    ///
-    /// @param text the value, its line, and the step or claim that reads it
-    public record Link(ValueLocation value, String text) {}
 
     /// A changed field or a message.
     ///
@@ -78,13 +77,33 @@ public record TraceOverview(List<Row> rows, String groupField, List<String> grou
     /// @param claimName the claim or goal, if the trace is about one
     /// @param loopStartIndex for a lasso, the state to which the last step returns
     /// @param interventions the faults that the user has injected in each state, if any
+    /// @param suspects the result of the search for suspects, if there was one
     public record Subject(
             Instance instance,
             Trace trace,
             Optional<String> claimName,
             OptionalInt loopStartIndex,
             Optional<StallMarks> stall,
-            List<UserInterventions> interventions) {
+            List<UserInterventions> interventions,
+            Optional<Suspects> suspects) {
+        /// Creates the subject of a trace without suspects.
+        public Subject(
+                Instance instance,
+                Trace trace,
+                Optional<String> claimName,
+                OptionalInt loopStartIndex,
+                Optional<StallMarks> stall,
+                List<UserInterventions> interventions) {
+            this(
+                    instance,
+                    trace,
+                    claimName,
+                    loopStartIndex,
+                    stall,
+                    interventions,
+                    Optional.empty());
+        }
+
         /// Creates the subject of a trace without injected faults.
         public Subject(
                 Instance instance,
@@ -128,7 +147,41 @@ public record TraceOverview(List<Row> rows, String groupField, List<String> grou
                     claimName,
                     loopStartIndex,
                     stall,
-                    execution.interventionsByState());
+                    execution.interventionsByState(),
+                    suspects);
+        }
+
+        public Subject withSuspects(Suspects found) {
+            return new Subject(
+                    instance,
+                    trace,
+                    claimName,
+                    loopStartIndex,
+                    stall,
+                    interventions,
+                    Optional.of(found));
+        }
+
+        /// Returns this subject with the suspects of another, if both have the same trace.
+        public Subject withSuspectsOf(Optional<Subject> analysed) {
+            return analysed.filter(it -> it.trace.equals(trace))
+                    .flatMap(Subject::suspects)
+                    .map(this::withSuspects)
+                    .orElse(this);
+        }
+
+        /// Returns the claim of this trace if it is a safety claim, whose violation can have suspects.
+        public Optional<String> safetyClaimName() {
+            return claimName
+                    .flatMap(instance.model()::claim)
+                    .filter(it -> !it.is(Reachable.class) && !ClaimKind.of(it).isLiveness())
+                    .map(ClaimType::name);
+        }
+
+        /// Returns the host and action of the step that leads to a state.
+        public String titleOf(int stateIndex) {
+            var step = trace.transitions().get(stateIndex - 1).step();
+            return TraceEvent.of(step, instance).describe();
         }
 
         /// Returns the state at which the loop of a lasso, or the run of a suspected stall, starts.
@@ -163,18 +216,17 @@ public record TraceOverview(List<Row> rows, String groupField, List<String> grou
         return rows.stream().filter(Row::isKey).toList();
     }
 
-    /// Returns the rows of the chain.
-    public List<Row> chain() {
-        return rows.stream().filter(it -> it.link.isPresent()).toList();
+    /// Returns the rows of the suspects, in the order of the trace.
+    public List<Row> suspectRows() {
+        return rows.stream().filter(it -> it.suspect.isPresent()).toList();
     }
 
     /// Returns a text such as `8 of 28 steps`, with the meaning of the marks that the rows have.
     public String describe() {
         int stepCount = rows.size() - 1;
         var steps = TextFormat.formatCount(stepCount, "step");
-        var markedSteps = TextFormat.formatCount(chain().size(), "relevant step");
         return (keyRows().size() == stepCount ? steps : keyRows().size() + " of " + steps)
-                + (chain().isEmpty() ? "" : "; * marks " + markedSteps)
+                + (suspectRows().isEmpty() ? "" : "; * marks a suspect")
                 + (rows.stream().anyMatch(Row::hasLoss) ? "; ! marks a removal" : "");
     }
 }

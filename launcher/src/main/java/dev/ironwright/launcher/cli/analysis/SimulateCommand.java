@@ -16,6 +16,7 @@ import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TerminalRunner;
+import dev.ironwright.launcher.cli.common.TerminalSuspects;
 import dev.ironwright.launcher.cli.common.TimeLimit;
 import dev.ironwright.launcher.cli.trace.ScenarioFile;
 import dev.ironwright.launcher.cli.trace.SearchTraces;
@@ -99,6 +100,7 @@ public final class SimulateCommand implements Command {
                         OptionSpecs.reportFormatOption(),
                         OptionSpecs.traceFileOption(),
                         OptionSpecs.scenarioFileOption("writes the walk as a scenario to edit"),
+                        TerminalSuspects.option(),
                         OutputFile.forceOption()),
                 List.of(
                         "simulate two-phase-commit --set resourceManagers=20",
@@ -142,10 +144,10 @@ public final class SimulateCommand implements Command {
         }
         expected.ifPresent(it -> it.requireDeclaredProperty(loadedModel.compiledModel().model()));
         loadedModel.compiledModel().warnings().forEach(it -> console.printErr(it.render()));
-        var sources = loadedModel.compiledModel().sources();
         var instance = loadedModel.instance();
         var commandLine = rerunCommand(modelChoice, simulation.seed(), options);
         var textConsole = traceFile.isStandardOutput() ? console.redirectedToErr() : console;
+        var suspects = TerminalSuspects.of(options, loadedModel, timeLimit, textConsole);
         if (options.outputFormat() == OutputFormat.TEXT) {
             textConsole.print(
                     new HeaderText(textConsole.outStyle())
@@ -162,14 +164,18 @@ public final class SimulateCommand implements Command {
         var writtenTrace =
                 traceFile.write(traces.counterexampleItf().or(traces::suspicionItf), console);
         print(
-                new SimulationDocument(instance, sources, result),
+                new SimulationDocument(instance, loadedModel.compiledModel().sources(), result),
                 traces,
                 writtenTrace.userMessage(),
+                suspects,
                 options,
                 textConsole);
         var scenarioExitCode = scenarioFile.write(() -> traces.scenario(commandLine), console);
-        return firstFailure(
-                writtenTrace.exitCode(), scenarioExitCode, ExitCode.of(verdict, expected, console));
+        var exitCode = ExitCode.of(verdict, expected, console);
+        if (options.outputFormat() == OutputFormat.TEXT) {
+            suspects.print(verdict);
+        }
+        return firstFailure(writtenTrace.exitCode(), scenarioExitCode, exitCode);
     }
 
     private static SimulationResult search(SimulationRequest request, Console console) {
@@ -188,6 +194,7 @@ public final class SimulateCommand implements Command {
             SimulationDocument document,
             SearchTraces traces,
             Optional<String> traceNote,
+            TerminalSuspects suspects,
             ParsedOptions options,
             Console console) {
         var loadedModel = traces.loadedModel();
@@ -211,7 +218,8 @@ public final class SimulateCommand implements Command {
                                 loadedModel.modelName(),
                                 model,
                                 document,
-                                traces.counterexampleItf())));
+                                traces.counterexampleItf(),
+                                suspects.toJson(traces.verdict()))));
     }
 
     private static ExitCode firstFailure(ExitCode... exitCodes) {

@@ -16,6 +16,7 @@ import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TerminalRunner;
+import dev.ironwright.launcher.cli.common.TerminalSuspects;
 import dev.ironwright.launcher.cli.common.TimeLimit;
 import dev.ironwright.launcher.cli.trace.ScenarioFile;
 import dev.ironwright.launcher.cli.trace.SearchTraces;
@@ -84,6 +85,7 @@ public final class CheckCommand implements Command {
                                 "--keep-going", "reports a counterexample to every violated claim"),
                         OptionSpecs.flagOption(
                                 "--coverage", "prints which actions and claims were exercised"),
+                        TerminalSuspects.option(),
                         OptionSpecs.flagOption(
                                 ModelWatcher.OPTION, "checks again whenever a source is saved"),
                         OptionSpecs.clusterOption(),
@@ -171,7 +173,7 @@ public final class CheckCommand implements Command {
                         expectation.requireDeclaredProperty(loadedModel.compiledModel().model()));
         CheckpointArguments.announceRecheck(
                 loadedModel.instance(), checkArguments.searchPlan(), console);
-        var output = createOutput(checkRun.parsedOptions, console, checkArguments.traceFile());
+        var output = createOutput(checkRun, console);
         output.beforeSearch(loadedModel, checkArguments);
         checkArguments.discardCheckpointIfForced(checkRun.parsedOptions);
         var searchResult = runSearch(checkRun, console);
@@ -201,12 +203,16 @@ public final class CheckCommand implements Command {
         checkArguments.warnIfCheckpointLost(console);
         var scenarioExitCode =
                 scenarioFile.write(() -> traces.scenario(checkArguments.rerunCommand()), console);
-        return Stream.concat(
-                        Stream.of(writtenTrace.exitCode(), scenarioExitCode),
-                        additionalTraces.stream().map(TraceDestination.WriteResult::exitCode))
-                .filter(exitCode -> exitCode != ExitCode.OK)
-                .findFirst()
-                .orElseGet(() -> exitCode(checkRun, searchResult, accepted, console));
+        var commandExitCode =
+                Stream.concat(
+                                Stream.of(writtenTrace.exitCode(), scenarioExitCode),
+                                additionalTraces.stream()
+                                        .map(TraceDestination.WriteResult::exitCode))
+                        .filter(exitCode -> exitCode != ExitCode.OK)
+                        .findFirst()
+                        .orElseGet(() -> exitCode(checkRun, searchResult, accepted, console));
+        output.afterResult(report.verdict());
+        return commandExitCode;
     }
 
     private static ExitCode exitCode(
@@ -297,15 +303,21 @@ public final class CheckCommand implements Command {
         }
     }
 
-    private static CheckOutput createOutput(
-            ParsedOptions parsedOptions, Console console, TraceDestination traceFile) {
-        if (parsedOptions.outputFormat() == OutputFormat.JSON) {
-            return new CheckJsonOutput(console, parsedOptions);
+    private static CheckOutput createOutput(CheckRun checkRun, Console console) {
+        var options = checkRun.parsedOptions;
+        var reportConsole =
+                checkRun.checkArguments.traceFile().isStandardOutput()
+                        ? console.redirectedToErr()
+                        : console;
+        var suspects =
+                TerminalSuspects.of(
+                        options, checkRun.loadedModel, checkRun.timeLimit, reportConsole);
+        if (options.outputFormat() == OutputFormat.JSON) {
+            return new CheckJsonOutput(console, options, suspects);
         }
-        if (parsedOptions.outputFormat().isCiReport()) {
-            return new CiReportOutput(console, parsedOptions.outputFormat(), parsedOptions);
+        if (options.outputFormat().isCiReport()) {
+            return new CiReportOutput(console, options.outputFormat(), options);
         }
-        return new CheckTextOutput(
-                traceFile.isStandardOutput() ? console.redirectedToErr() : console, parsedOptions);
+        return new CheckTextOutput(reportConsole, options, suspects);
     }
 }

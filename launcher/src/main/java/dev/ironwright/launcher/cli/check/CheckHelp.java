@@ -21,7 +21,8 @@ final class CheckHelp {
         LIMITS("Limits", "--max-depth --max-states --max-time --memory --keep-going"),
         OUTPUT(
                 "Output",
-                "--expect --accept --format --trace --scenario --force --coverage --watch --help"),
+                "--expect --accept --format --trace --scenario --force --coverage --suspects"
+                        + " --watch --help"),
         /// Has all other options.
         SEARCH("Large searches", "");
 

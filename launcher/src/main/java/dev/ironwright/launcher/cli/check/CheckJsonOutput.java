@@ -6,6 +6,7 @@ import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.launcher.cli.common.AcceptedDoubts;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.cli.common.TerminalSuspects;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.CheckJson;
 import dev.ironwright.launcher.json.DoubtJson;
@@ -18,7 +19,8 @@ import java.util.Optional;
 
 /// Prints a check's result as one JSON object on standard output, and warnings on standard
 /// error.
-record CheckJsonOutput(Console console, ParsedOptions parsedOptions) implements CheckOutput {
+record CheckJsonOutput(Console console, ParsedOptions parsedOptions, TerminalSuspects suspects)
+        implements CheckOutput {
 
     @Override
     public void beforeSearch(LoadedModel loadedModel, CheckArguments checkArguments) {
@@ -41,7 +43,8 @@ record CheckJsonOutput(Console console, ParsedOptions parsedOptions) implements 
                                 checkResult.goalObstacles(),
                                 loadedModel.instance(),
                                 loadedModel::goalTraceItf),
-                        new AdditionalViolations(loadedModel, checkResult.report()).toJson());
+                        new AdditionalViolations(loadedModel, checkResult.report()).toJson(),
+                        suspects.toJson(checkResult.report().verdict()));
         var document =
                 new CheckDocument(
                         checkResult,

@@ -2,6 +2,7 @@ package dev.ironwright.launcher.cli.check;
 
 import com.google.gson.JsonObject;
 
+import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 
@@ -22,4 +23,7 @@ interface CheckOutput {
             LivenessReport checkResult,
             Optional<JsonObject> trace,
             Optional<String> traceFileNote);
+
+    /// Called last, when the result is printed and all files are written.
+    default void afterResult(Verdict verdict) {}
 }

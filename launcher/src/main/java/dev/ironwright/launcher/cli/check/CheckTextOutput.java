@@ -3,11 +3,13 @@ package dev.ironwright.launcher.cli.check;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Doubt;
+import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.launcher.cli.common.AcceptedDoubts;
 import dev.ironwright.launcher.cli.common.ExplainedReport;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.cli.common.TerminalSuspects;
 import dev.ironwright.launcher.cli.trace.SearchTraces;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.text.CoverageText;
@@ -21,8 +23,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/// Prints a check's result as text: the counterexample, if any, followed by the verdict.
-record CheckTextOutput(Console console, ParsedOptions parsedOptions) implements CheckOutput {
+/// Prints a check's result as text: the counterexample, if any, followed by the verdict and the suspects.
+record CheckTextOutput(Console console, ParsedOptions parsedOptions, TerminalSuspects suspects)
+        implements CheckOutput {
 
     @Override
     public void beforeSearch(LoadedModel loadedModel, CheckArguments checkArguments) {
@@ -74,6 +77,11 @@ record CheckTextOutput(Console console, ParsedOptions parsedOptions) implements 
         var fullReport = document.fullReport().withNote(traceFileNote.or(() -> saveTraceHint));
         new ExplainedReport(console, loadedModel.compiledModel())
                 .print(markAccepted(fullReport, document.doubts()));
+    }
+
+    @Override
+    public void afterResult(Verdict verdict) {
+        suspects.print(verdict);
     }
 
     private ReportDocument markAccepted(ReportDocument report, List<Doubt> doubts) {

@@ -96,11 +96,18 @@ public record WindowCourse(Optional<Path> courseFolder) implements CourseService
                     lab.levels().stream()
                             .map(level -> new Level(level.name(), level.maxPoints()))
                             .toList(),
-                    commandLine.toString());
+                    commandLine.toString(),
+                    labFolder.allowsSuspects());
         } catch (LabException _) {
             // A lab without public levels still has instructions. Grading reports the problem.
             return new Lab(
-                    folder, firstHeading(instructions), instructions, List.of(), List.of(), "");
+                    folder,
+                    firstHeading(instructions),
+                    instructions,
+                    List.of(),
+                    List.of(),
+                    "",
+                    labFolder.allowsSuspects());
         }
     }
 

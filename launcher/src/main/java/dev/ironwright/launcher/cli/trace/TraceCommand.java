@@ -1,5 +1,6 @@
 package dev.ironwright.launcher.cli.trace;
 
+import dev.ironwright.explorer.Plan;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.CommandFailure;
@@ -9,6 +10,8 @@ import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.cli.common.TerminalSuspects;
+import dev.ironwright.launcher.cli.common.TimeLimit;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.text.ReplayText;
 import dev.ironwright.protocols.loader.UndecodableException;
@@ -52,6 +55,7 @@ public final class TraceCommand implements Command {
                                 GROUP_BY_OPTION,
                                 "FIELD",
                                 "groups the printed overview by this field, or by none"),
+                        TerminalSuspects.option(),
                         TraceExport.saveAsOption(),
                         TraceExport.hideOption(),
                         TraceExport.pictureOption(),
@@ -76,6 +80,10 @@ public final class TraceCommand implements Command {
     public ExitCode run(ParsedOptions options, Console console) throws IOException {
         var path = options.positionalArgument(0).orElseThrow();
         var traceExport = TraceExport.of(options);
+        // Of the exports, only a page shows suspects.
+        boolean wantsSuspects =
+                TerminalSuspects.isWanted(
+                        options, traceExport.map(TraceExport::isPage).orElse(true), console);
         var itfFile = ItfFile.read(readTraceText(path), Path.of(path));
         console.print(headerLines(path, itfFile));
         console.print(
@@ -101,6 +109,7 @@ public final class TraceCommand implements Command {
                 itfFile,
                 options.stringValue(GROUP_BY_OPTION),
                 traceExport,
+                wantsSuspects && itfFile.recordsViolation(),
                 console);
     }
 
@@ -178,6 +187,7 @@ public final class TraceCommand implements Command {
             ItfFile itfFile,
             Optional<String> groupField,
             Optional<TraceExport> traceExport,
+            boolean wantsSuspects,
             Console console)
             throws IOException {
         var loadedModel = modelChoice.load();
@@ -193,8 +203,12 @@ public final class TraceCommand implements Command {
                 new ReplayText(modelChoice.modelName(), loadedModel.instance(), console.outStyle())
                         .lines(replayResult));
         if (replayResult instanceof ItfReplay.ReplayResult.Accepted(var trace)) {
+            var timeLimit = new TimeLimit(Plan.DEFAULT.maxTime());
+            var suspects = new TerminalSuspects(wantsSuspects, loadedModel, timeLimit, console);
+            var subject = suspects.addTo(itfFile.subjectOf(loadedModel.instance(), trace));
+            suspects.print(subject);
             if (traceExport.isPresent()) {
-                traceExport.get().write(itfFile, trace, loadedModel, console);
+                traceExport.get().write(itfFile, subject, loadedModel, console);
             }
             return ExitCode.OK;
         }

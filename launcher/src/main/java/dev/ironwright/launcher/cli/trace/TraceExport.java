@@ -144,10 +144,18 @@ record TraceExport(
                                 .split(options.stringValue(HIDE_OPTION).orElse(""))));
     }
 
+    boolean isPage() {
+        return FileFormats.SUMMARY_FORMATS.findForFile(file.path()).isPresent();
+    }
+
     /// Exports a stored trace.
-    void write(ItfFile itfFile, Trace trace, LoadedModel model, Console console)
+    void write(ItfFile itfFile, TraceOverview.Subject subject, LoadedModel model, Console console)
             throws IOException {
-        write(() -> toExecution(itfFile, trace, model), trace, model.instance(), console);
+        write(
+                () -> toExecution(itfFile, subject, model),
+                subject.trace(),
+                model.instance(),
+                console);
     }
 
     /// Exports a replayed scenario, with its faults and refused packets.
@@ -263,7 +271,9 @@ record TraceExport(
         return summary.build();
     }
 
-    private static ExportableTrace toExecution(ItfFile itfFile, Trace trace, LoadedModel model) {
+    private static ExportableTrace toExecution(
+            ItfFile itfFile, TraceOverview.Subject subject, LoadedModel model) {
+        var trace = subject.trace();
         var instance = model.instance();
         var title =
                 model.compiledModel().name()
@@ -272,7 +282,6 @@ record TraceExport(
                                 .map(" – trace saved as “%s”"::formatted)
                                 .orElse("");
         var manualExecution = itfFile.manualExecution(instance, trace);
-        var subject = itfFile.subjectOf(instance, trace);
         var execution =
                 ExportableTrace.of(
                         title,

@@ -394,6 +394,23 @@ class CourseWindowTest {
                 .orElseThrow();
     }
 
+    @Tag("integration")
+    @Test
+    void labCanTurnSuspectsOff() {
+        try (var window = openStartPage(Theme.LIGHT)) {
+            var suspects = window.model().explore().suspects();
+            var lab = window.model().course().lab().labProperty();
+            for (var name : List.of("lock", "broken-paxos")) {
+                var labFolder = COURSE_FOLDER.resolve(name);
+                Fx.run(() -> window.model().open(labFolder.toString()));
+                window.await(
+                        lab, it -> it.filter(open -> open.folder().equals(labFolder)).isPresent());
+                assertEquals(
+                        name.equals("lock"), Fx.call(() -> suspects.allowedByLabProperty().get()));
+            }
+        }
+    }
+
     private static OpenWindow openStartPage(Theme theme) {
         var window = new OpenWindow(theme, 1366, 768);
         Fx.run(() -> window.model().course().install(COURSE));
