@@ -19,7 +19,8 @@ final class Budget {
         }
     }
 
-    static final long LIMIT = 1_000_000_000;
+    /// About three times the work for the deepest measured counterexample.
+    private static final long LIMIT = 300_000_000;
 
     private final Control control;
     private long spent;

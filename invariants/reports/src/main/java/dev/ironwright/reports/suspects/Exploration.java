@@ -4,6 +4,7 @@ import com.google.common.primitives.Ints;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.protocols.At;
 import dev.ironwright.reports.suspects.StepLabels.Label;
 
 import java.util.ArrayList;
@@ -16,8 +17,19 @@ import java.util.SplittableRandom;
 /// It searches outwards from the initial states and from every state of the counterexample. If that
 /// does not reach all states, it adds random executions, because they make more progress.
 final class Exploration {
-    /// The number of states and labels at which the search ends. The walks take as many steps.
+    /// The number of states and labels at which the search ends. The walks have the same limit.
     private static final int SIZE = 60_000;
+
+    /// The work at which the search ends early, because states are wide or have many edges. The
+    /// walks may add half as much.
+    private static final long MAX_WORK = 50_000_000;
+
+    /// A graph is thin if the counterexample is longer than its radius by this factor. The search
+    /// then covers less than half of any other execution of that length.
+    private static final int THIN_RATIO = 2;
+
+    /// Beyond this factor, no ranking has been found to work.
+    private static final int TOO_THIN_RATIO = 10;
 
     /// A walk prefers an action or a tick to a fault by this factor.
     private static final int ACTION_WEIGHT = 8;
@@ -32,23 +44,35 @@ final class Exploration {
     private final boolean isExhausted;
     private int size;
 
-    /// @throws Budget.Ended if the trace is no counterexample
-    Exploration(StateSpace space, Trace trace) {
+    /// The number of levels that the search has completed.
+    private int radius;
+
+    /// @throws Budget.Ended if the trace is no counterexample, or the graph is too thin
+    Exploration(StateSpace space, Trace trace, Budget budget) {
         this.space = space;
         for (int state : space.initialStates()) {
             visit(state);
         }
         replay(trace);
         int next = 0;
-        while (next < queue.size() && size < SIZE) {
+        int levelEnd = queue.size();
+        while (next < queue.size() && size < SIZE && budget.spent() < MAX_WORK) {
+            if (next == levelEnd) {
+                radius++;
+                levelEnd = queue.size();
+            }
             int state = queue.get(next++);
             for (int edge = 0, end = expand(state).length; edge < end; edge += 2) {
                 var _ = take(state, edge);
             }
         }
         isExhausted = next == queue.size();
-        for (int work = 0; !isExhausted && work < SIZE; ) {
-            work += walk(3 * trace.length() + 20);
+        if (isThinBy(TOO_THIN_RATIO)) {
+            throw new Budget.Ended(Suspects.Basis.TOO_THIN);
+        }
+        long workLimit = budget.spent() + MAX_WORK / 2;
+        for (int walked = 0; !isExhausted && walked < SIZE && budget.spent() < workLimit; ) {
+            walked += walk(3 * trace.length() + 20);
         }
     }
 
@@ -61,6 +85,15 @@ final class Exploration {
         return isExhausted && !space.hasFailed();
     }
 
+    /// Returns true if most of the graph is merely the surroundings of the counterexample.
+    boolean isThin() {
+        return isThinBy(THIN_RATIO);
+    }
+
+    private boolean isThinBy(int ratio) {
+        return !isExhausted && traceSteps.size() > ratio * radius;
+    }
+
     private void replay(Trace trace) {
         int state = space.find(trace.initial());
         require(Ints.contains(space.initialStates(), state));
@@ -69,20 +102,32 @@ final class Exploration {
             var edges = expand(state);
             boolean isLast = traceSteps.size() == trace.transitions().size() - 1;
             int target = isLast ? StateSpace.VIOLATION : space.find(transition.after());
-            int edge = edgeOf(edges, target, transition.step());
+            int edge = edgeOf(edges, target, transition);
             require(edge >= 0);
             traceSteps.add(space.labels().get(edges[edge + 1]));
             state = take(state, edge);
         }
     }
 
-    private int edgeOf(int[] edges, int target, Step step) {
+    private int edgeOf(int[] edges, int target, Trace.Transition transition) {
         for (int edge = 0; edge < edges.length; edge += 2) {
-            if (edges[edge] == target && space.labels().get(edges[edge + 1]).step().equals(step)) {
+            if (edges[edge] == target && isLabelOf(transition, space.labels().get(edges[edge + 1]))) {
                 return edge;
             }
         }
         return -1;
+    }
+
+    /// The outcomes of one choice can be equal steps, and can all violate a claim.
+    private static boolean isLabelOf(Trace.Transition transition, Label label) {
+        var step = label.local();
+        if (step == null || !label.step().equals(transition.step())) {
+            return label.step().equals(transition.step());
+        }
+        var next = step.move().next();
+        return step.host() == null
+                ? transition.after().shared().orElseThrow().equals(next)
+                : transition.after().hosts().contains(new At<>(step.host(), next));
     }
 
     private static void require(boolean isCounterexample) {
@@ -91,7 +136,7 @@ final class Exploration {
         }
     }
 
-    /// Runs a random execution, and returns its work.
+    /// Runs a random execution, and returns its steps, weighted by the number of their alternatives.
     private int walk(int maxSteps) {
         int work = 0;
         int state = space.initialStates()[random.nextInt(space.initialStates().length)];

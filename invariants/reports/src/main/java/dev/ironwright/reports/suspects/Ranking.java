@@ -7,7 +7,7 @@ import dev.ironwright.reports.suspects.Behaviour.Grain;
 import dev.ironwright.reports.suspects.Candidates.Finding;
 
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
@@ -17,14 +17,20 @@ import java.util.TreeMap;
 /// A real correction keeps what the protocol can achieve, removes the many states that are
 /// corrupted, and is a plain condition. A guard that removes few states usually restates the claim.
 /// A guard's penalty sums these terms with equal weights; fitted weights did worse on other models.
+///
+/// In a thin graph, most states descend from the counterexample, so any guard of an early step
+/// removes many, and hundreds of guards are safe by accident. There, removed states count as a
+/// loss, and a step is ranked only by its least disruptive guard.
 final class Ranking {
     /// A step, with the best guard that first applies to it.
     record Entry(Finding best, double weight) {}
 
     private final Multiset<Grain> allFeatures;
     private final int stateCount;
+    private final boolean isThin;
 
-    Ranking(StepGraph graph) {
+    Ranking(StepGraph graph, boolean isThin) {
+        this.isThin = isThin;
         allFeatures = EnumMultiset.create(graph.grains, Grain.class);
         stateCount = graph.visitedCount();
     }
@@ -45,27 +51,32 @@ final class Ranking {
     }
 
     private Entry entryOf(List<Finding> findings) {
-        // Equivalent guards have equal penalties, and count once.
-        var penalties =
-                findings.stream().mapToDouble(this::penaltyOf).sorted().distinct().toArray();
         var best =
-                findings.stream()
-                        .filter(it -> penaltyOf(it) == penalties[0])
-                        .min(
-                                Comparator.comparing((Finding it) -> it.guard().branch() != null)
-                                        .thenComparingInt(
-                                                it -> it.guard().condition().text().length()))
-                        .orElseThrow();
-        return new Entry(best, Arrays.stream(penalties).map(it -> StrictMath.exp(-2 * it)).sum());
+                Collections.min(
+                        findings,
+                        Comparator.comparingDouble(this::penaltyOf)
+                                .thenComparing(it -> it.guard().branch() != null)
+                                .thenComparingInt(it -> it.guard().condition().text().length()));
+        if (isThin) {
+            return new Entry(best, -findings.stream().mapToDouble(this::effectOf).min().orElseThrow());
+        }
+        // Equivalent guards have equal penalties, and count once.
+        var penalties = findings.stream().mapToDouble(this::penaltyOf).sorted().distinct();
+        return new Entry(best, penalties.map(it -> StrictMath.exp(-2 * it)).sum());
     }
 
-    double penaltyOf(Finding finding) {
+    private double penaltyOf(Finding finding) {
+        return effectOf(finding) + oddnessOf(finding);
+    }
+
+    private double effectOf(Finding finding) {
         var kept = finding.remainder().features();
         double lost = kept.count(Grain.BRANCH) < allFeatures.count(Grain.BRANCH) ? 1 : 0;
         for (var grain : List.of(Grain.FIELD_VALUE, Grain.WHOLE_VALUE, Grain.CLAIM_VIEW)) {
             lost += rootOfLoss(kept.count(grain), allFeatures.count(grain));
         }
-        return lost - rootOfLoss(finding.remainder().stateCount(), stateCount) + oddnessOf(finding);
+        double removed = rootOfLoss(finding.remainder().stateCount(), stateCount);
+        return isThin ? lost + removed : lost - removed;
     }
 
     private static double rootOfLoss(int kept, int all) {
@@ -76,9 +87,18 @@ final class Ranking {
         var condition = finding.guard().condition();
         double oddness = nestingOf(condition.left()) + (finding.mixesUnits() ? 1 : 0);
         if (condition.right() instanceof Term right) {
-            oddness += nestingOf(right) - (right.field.equals(condition.left().field) ? 1 : 0);
+            oddness += nestingOf(right) - (relatesSameField(condition, right) ? 1 : 0);
         }
         return oddness + (condition.relation() == Condition.Relation.NOT_SUCCESSOR ? 1 : 0);
+    }
+
+    /// That a step changes a field, as in `next.term != self.term`, only describes the step.
+    private static boolean relatesSameField(Condition condition, Term right) {
+        var left = condition.left();
+        boolean isMereChange =
+                condition.relation() == Condition.Relation.UNEQUAL
+                        && left.textBefore.equals(right.text);
+        return left.field.equals(right.field) && !isMereChange;
     }
 
     private static double nestingOf(Term term) {

@@ -28,7 +28,7 @@ final class StateSpace {
 
     private static final int EVALUATION_WORK = 300;
 
-    private static final int MAX_INITIAL_STATES = 100_000;
+    
 
     private final Tables tables;
     private final Budget budget;
@@ -53,7 +53,7 @@ final class StateSpace {
         arrival = new Arrival(tables.width());
         var initialVectors =
                 tables.initial(() -> {
-                    budget.spend(Budget.LIMIT / MAX_INITIAL_STATES);
+                    budget.spend(EVALUATION_WORK);
                     return true;
                 });
         initialStates =
@@ -143,6 +143,8 @@ final class StateSpace {
             boolean isViolating = monitor.violation(state) != Monitor.NONE;
             outOfBounds.set(size(), !isViolating && !monitor.admits(state));
             violating.set(size(), isViolating);
+            // Wide states are charged for their memory.
+            budget.spend(2L * state.state().length);
             vectors.add(state.state().clone());
             edgesByState.add(null);
         }

@@ -62,11 +62,11 @@ final class SuspectSearch {
         }
         var reader = new StepReader(instance, new OutcomeLines(instance.model()));
         var space = new StateSpace(tables, reader, budget);
-        var exploration = new Exploration(space, trace);
+        var exploration = new Exploration(space, trace, budget);
         var graph = exploration.graph(new Behaviour(tables, claim.get()));
         var candidates = new Candidates(reader, space.labels(), exploration.traceSteps(), budget);
         var ranked =
-                new Ranking(graph)
+                new Ranking(graph, exploration.isThin())
                         .rank(candidates.findSafe(graph)).stream()
                                 .limit(Suspects.MAX_COUNT)
                                 .map(it -> candidates.suspectOf(it.best()))
