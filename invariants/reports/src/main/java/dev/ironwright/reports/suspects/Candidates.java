@@ -8,6 +8,7 @@ import dev.ironwright.reports.suspects.StepLabels.Label;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -89,9 +90,13 @@ final class Candidates {
     List<Finding> findSafe(StepGraph graph) {
         // A guard must break every counterexample, so a few of them refute most guards cheaply.
         var counterexamples = graph.sampleCounterexamples();
+        var pathsByAction = new HashMap<Class<?>, List<List<LocalStep>>>();
         var guardsByEffect = new LinkedHashMap<BitSet, List<Guard>>();
         for (var guard : guards.keySet()) {
-            if (counterexamples.stream().allMatch(path -> breaks(guard, path))) {
+            var paths =
+                    pathsByAction.computeIfAbsent(
+                            guard.action(), it -> project(counterexamples, it));
+            if (breaksAll(guard, paths)) {
                 guardsByEffect
                         .computeIfAbsent(forbiddenBy(guard), _ -> new ArrayList<>())
                         .add(guard);
@@ -115,15 +120,27 @@ final class Candidates {
         return findings;
     }
 
-    private boolean breaks(Guard guard, List<Integer> path) {
-        budget.spend(path.size());
-        for (int id : path) {
-            var step = labels.get(id).local();
-            if (step != null && guard.forbids(step)) {
-                return true;
+    /// Returns the steps of each path that belong to an action, with the fewest steps first.
+    private List<List<LocalStep>> project(List<List<Integer>> paths, Class<?> action) {
+        return paths.stream()
+                .map(path ->
+                        path.stream()
+                                .map(id -> labels.get(id).local())
+                                .filter(Objects::nonNull)
+                                .filter(it -> it.branch().action() == action)
+                                .toList())
+                .sorted(Comparator.comparingInt(List::size))
+                .toList();
+    }
+
+    private boolean breaksAll(Guard guard, List<List<LocalStep>> paths) {
+        for (var path : paths) {
+            budget.spend(path.size());
+            if (!Iterables.any(path, guard::forbids)) {
+                return false;
             }
         }
-        return false;
+        return true;
     }
 
     private BitSet forbiddenBy(Guard guard) {

@@ -24,11 +24,15 @@ final class Exploration {
     /// walks may add half as much.
     private static final long MAX_WORK = 50_000_000;
 
+    /// The ranking for short counterexamples was developed on shorter ones than this, and fails on most
+    /// of this length.
+    private static final int DEEP_STEPS = 19;
+
     /// A graph is thin if the counterexample is longer than its radius by this factor. The search
     /// then covers less than half of any other execution of that length.
     private static final int THIN_RATIO = 2;
 
-    /// Beyond this factor, no ranking has been found to work.
+    /// Beyond about this factor, no ranking has been tested.
     private static final int TOO_THIN_RATIO = 10;
 
     /// A walk prefers an action or a tick to a fault by this factor.
@@ -85,9 +89,9 @@ final class Exploration {
         return isExhausted && !space.hasFailed();
     }
 
-    /// Returns true if most of the graph is merely the surroundings of the counterexample.
-    boolean isThin() {
-        return isThinBy(THIN_RATIO);
+    /// Returns true if the counterexample is long, either in itself or for the radius of the graph.
+    boolean isDeep() {
+        return traceSteps.size() >= DEEP_STEPS || isThinBy(THIN_RATIO);
     }
 
     private boolean isThinBy(int ratio) {
@@ -111,7 +115,8 @@ final class Exploration {
 
     private int edgeOf(int[] edges, int target, Trace.Transition transition) {
         for (int edge = 0; edge < edges.length; edge += 2) {
-            if (edges[edge] == target && isLabelOf(transition, space.labels().get(edges[edge + 1]))) {
+            if (edges[edge] == target
+                    && isLabelOf(transition, space.labels().get(edges[edge + 1]))) {
                 return edge;
             }
         }

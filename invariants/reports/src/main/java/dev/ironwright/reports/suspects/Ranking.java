@@ -18,19 +18,19 @@ import java.util.TreeMap;
 /// corrupted, and is a plain condition. A guard that removes few states usually restates the claim.
 /// A guard's penalty sums these terms with equal weights; fitted weights did worse on other models.
 ///
-/// In a thin graph, most states descend from the counterexample, so any guard of an early step
-/// removes many, and hundreds of guards are safe by accident. There, removed states count as a
-/// loss, and a step is ranked only by its least disruptive guard.
+/// A deep counterexample needs many earlier steps. Hundreds of guards prevent one of them by
+/// accident, and remove many states that are not corrupted. There, removed states count as a loss,
+/// and a step is ranked only by its least disruptive guard.
 final class Ranking {
     /// A step, with the best guard that first applies to it.
     record Entry(Finding best, double weight) {}
 
     private final Multiset<Grain> allFeatures;
     private final int stateCount;
-    private final boolean isThin;
+    private final boolean isDeep;
 
-    Ranking(StepGraph graph, boolean isThin) {
-        this.isThin = isThin;
+    Ranking(StepGraph graph, boolean isDeep) {
+        this.isDeep = isDeep;
         allFeatures = EnumMultiset.create(graph.grains, Grain.class);
         stateCount = graph.visitedCount();
     }
@@ -57,8 +57,9 @@ final class Ranking {
                         Comparator.comparingDouble(this::penaltyOf)
                                 .thenComparing(it -> it.guard().branch() != null)
                                 .thenComparingInt(it -> it.guard().condition().text().length()));
-        if (isThin) {
-            return new Entry(best, -findings.stream().mapToDouble(this::effectOf).min().orElseThrow());
+        if (isDeep) {
+            return new Entry(
+                    best, -findings.stream().mapToDouble(this::effectOf).min().orElseThrow());
         }
         // Equivalent guards have equal penalties, and count once.
         var penalties = findings.stream().mapToDouble(this::penaltyOf).sorted().distinct();
@@ -76,7 +77,7 @@ final class Ranking {
             lost += rootOfLoss(kept.count(grain), allFeatures.count(grain));
         }
         double removed = rootOfLoss(finding.remainder().stateCount(), stateCount);
-        return isThin ? lost + removed : lost - removed;
+        return isDeep ? lost + removed : lost - removed;
     }
 
     private static double rootOfLoss(int kept, int all) {

@@ -28,8 +28,6 @@ final class StateSpace {
 
     private static final int EVALUATION_WORK = 300;
 
-    
-
     private final Tables tables;
     private final Budget budget;
     private final Monitor monitor;

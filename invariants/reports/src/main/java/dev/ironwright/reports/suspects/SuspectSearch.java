@@ -66,7 +66,7 @@ final class SuspectSearch {
         var graph = exploration.graph(new Behaviour(tables, claim.get()));
         var candidates = new Candidates(reader, space.labels(), exploration.traceSteps(), budget);
         var ranked =
-                new Ranking(graph, exploration.isThin())
+                new Ranking(graph, exploration.isDeep())
                         .rank(candidates.findSafe(graph)).stream()
                                 .limit(Suspects.MAX_COUNT)
                                 .map(it -> candidates.suspectOf(it.best()))
