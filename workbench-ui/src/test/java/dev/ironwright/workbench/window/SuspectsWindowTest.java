@@ -116,8 +116,8 @@ class SuspectsWindowTest {
             assertEquals(first.stateIndex(), selectedIndex(window));
 
             assertEquals(
-                    "The experiment forbids step 2, host0 Grant, which also removes 1 later step."
-                            + " The remaining steps violate no claim.",
+                    "The experiment forbids step 2, host0 Grant. The remaining steps violate no"
+                            + " claim.",
                     window.text("#experiment-result"));
 
             Fx.run(explore::goToInitialState);

@@ -88,12 +88,10 @@ public record DisplayedTrace(
 
     public TraceOverview.Subject overviewSubject() {
         var interventions = injectedFaults.map(it -> it.execution().interventionsByState());
-        // The closest approach to a goal does not reach it, so no value decides it.
-        var decidedClaim = claimName.filter(_ -> outcome != TraceOutcome.CLOSEST_TO_GOAL);
         return new TraceOverview.Subject(
                 configuredModel.instance(),
                 trace,
-                decidedClaim,
+                claimName,
                 loopStartIndex,
                 stall,
                 interventions.orElse(List.of()));
