@@ -11,6 +11,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,8 +23,9 @@ final class Candidates {
     /// A guard under which the graph has no violation.
     ///
     /// @param stateIndex the state after the first step of the counterexample that it forbids
+    /// @param branch the branch of that step
     /// @param mixesUnits whether its condition compares numbers of different [Units]
-    record Finding(Guard guard, int stateIndex, boolean mixesUnits, Remainder remainder) {}
+    record Finding(Guard guard, int stateIndex, Branch branch, boolean mixesUnits, Remainder remainder) {}
 
     /// The work of creating a condition, in the units of [Budget].
     private static final int CONDITION_WORK = 10;
@@ -36,8 +38,7 @@ final class Candidates {
     private final Map<Class<?>, Set<Branch>> branchesByAction = new HashMap<>();
     private final Units units = new Units();
 
-    /// Each guard, with the first step at which it was listed.
-    private final Map<Guard, LocalStep> guards = new LinkedHashMap<>();
+    private final Set<Guard> guards = new LinkedHashSet<>();
 
     Candidates(StepReader reader, StepLabels labels, List<Label> traceSteps, Budget budget) {
         this.reader = reader;
@@ -69,9 +70,9 @@ final class Candidates {
         var terms = Objects.requireNonNull(termsByAction.get(action)).at(step);
         budget.spend((long) CONDITION_WORK * terms.size() * terms.size());
         for (var condition : Condition.trueAt(step, terms)) {
-            guards.putIfAbsent(new Guard(action, null, condition), step);
+            guards.add(new Guard(action, null, condition));
             if (branchesOf(action).size() > 1) {
-                guards.putIfAbsent(new Guard(action, step.branch(), condition), step);
+                guards.add(new Guard(action, step.branch(), condition));
             }
         }
     }
@@ -82,9 +83,9 @@ final class Candidates {
 
     Suspect suspectOf(Finding finding) {
         var guard = finding.guard();
-        var step = Objects.requireNonNull(traceSteps.get(finding.stateIndex() - 1).local());
+        
         var experiment = new Experiment(reader, guard, guard.sentence(branchesOf(guard.action())));
-        return new Suspect(finding.stateIndex(), step.branch().line(), experiment);
+        return new Suspect(finding.stateIndex(), finding.branch().line(), experiment);
     }
 
     List<Finding> findSafe(StepGraph graph) {
@@ -92,7 +93,7 @@ final class Candidates {
         var counterexamples = graph.sampleCounterexamples();
         var pathsByAction = new HashMap<Class<?>, List<List<LocalStep>>>();
         var guardsByEffect = new LinkedHashMap<BitSet, List<Guard>>();
-        for (var guard : guards.keySet()) {
+        for (var guard : guards) {
             var paths =
                     pathsByAction.computeIfAbsent(
                             guard.action(), it -> project(counterexamples, it));
@@ -102,22 +103,24 @@ final class Candidates {
                         .add(guard);
             }
         }
-        var remainders =
-                ParallelSearch.run(graph, List.copyOf(guardsByEffect.keySet()), budget).iterator();
+        var effects = List.copyOf(guardsByEffect.keySet());
+        var remainders = ParallelSearch.run(graph, effects, budget).iterator();
         var findings = new ArrayList<Finding>();
-        guardsByEffect.forEach((forbidden, equivalent) ->
-                remainders
-                        .next()
-                        .ifPresent(remainder -> {
-                            int stateIndex =
-                                    1 + Iterables.indexOf(traceSteps, it -> forbidden.get(it.id()));
-                            for (var guard : equivalent) {
-                                var step = Objects.requireNonNull(guards.get(guard));
-                                boolean mixesUnits = units.areMixedBy(guard.condition(), step);
-                                findings.add(new Finding(guard, stateIndex, mixesUnits, remainder));
-                            }
-                        }));
+        guardsByEffect.forEach((forbidden, equivalent) -> {
+            var remainder = remainders.next();
+            if (remainder.isPresent()) {
+                equivalent.forEach(it -> findings.add(findingOf(it, forbidden, remainder.get())));
+            }
+        });
         return findings;
+    }
+
+    private Finding findingOf(Guard guard, BitSet forbidden, Remainder remainder) {
+        int index = Iterables.indexOf(traceSteps, it -> forbidden.get(it.id()));
+        assert index >= 0 : "a guard forbids the step at which it was listed";
+        var step = Objects.requireNonNull(traceSteps.get(index).local());
+        boolean mixesUnits = units.areMixedBy(guard.condition(), step);
+        return new Finding(guard, index + 1, step.branch(), mixesUnits, remainder);
     }
 
     /// Returns the steps of each path that belong to an action, with the fewest steps first.

@@ -22,7 +22,7 @@ final class Exploration {
 
     /// The work at which the search ends early, because states are wide or have many edges. The
     /// walks may add half as much.
-    private static final long MAX_WORK = 50_000_000;
+    static final long MAX_WORK = 50_000_000;
 
     /// The ranking for short counterexamples was developed on shorter ones than this, and fails on most
     /// of this length.

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 /// and a step is ranked only by its least disruptive guard.
 final class Ranking {
     /// A step, with the best guard that first applies to it.
-    record Entry(Finding best, double weight) {}
+    private record Entry(Finding best, double weight) {}
 
     private final Multiset<Grain> allFeatures;
     private final int stateCount;
@@ -35,8 +35,8 @@ final class Ranking {
         stateCount = graph.visitedCount();
     }
 
-    /// Returns one entry for each step that has a finding, the most suspect first.
-    List<Entry> rank(List<Finding> findings) {
+    /// Returns the best finding of each step, the most suspect step first.
+    List<Finding> rank(List<Finding> findings) {
         var findingsByStep = new TreeMap<Integer, List<Finding>>(Comparator.reverseOrder());
         for (var finding : findings) {
             findingsByStep
@@ -44,10 +44,18 @@ final class Ranking {
                     .add(finding);
         }
         // The sort is stable, so a tie goes to the later step.
-        return findingsByStep.values().stream()
+        var entries = findingsByStep.values().stream()
                 .map(this::entryOf)
                 .sorted(Comparator.comparingDouble(Entry::weight).reversed())
                 .toList();
+        var ranked = new ArrayList<Finding>();
+        for (var entry : entries) {
+            // The last steps of a deep counterexample often repeat one branch at several hosts.
+            if (!isDeep || ranked.stream().noneMatch(it -> it.branch().equals(entry.best.branch()))) {
+                ranked.add(entry.best);
+            }
+        }
+        return ranked;
     }
 
     private Entry entryOf(List<Finding> findings) {

@@ -15,7 +15,7 @@ final class StepGraph {
 
     final int[] initialStates;
 
-    /// For each state, pairs of a label's target, which may be [StateSpace#VIOLATION], and its id.
+    /// For each state, pairs of a target, which may be [StateSpace#VIOLATION], and a label.
     final int[][] edges;
 
     /// The feature of each state, or -1 if the state was not visited.

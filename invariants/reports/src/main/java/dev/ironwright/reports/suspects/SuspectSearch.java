@@ -69,7 +69,7 @@ final class SuspectSearch {
                 new Ranking(graph, exploration.isDeep())
                         .rank(candidates.findSafe(graph)).stream()
                                 .limit(Suspects.MAX_COUNT)
-                                .map(it -> candidates.suspectOf(it.best()))
+                                .map(candidates::suspectOf)
                                 .toList();
         var basis = exploration.isComplete() ? Basis.COMPLETE : Basis.PARTIAL;
         return new Suspects(ranked, basis, graph.visitedCount());
