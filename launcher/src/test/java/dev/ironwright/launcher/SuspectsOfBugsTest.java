@@ -71,10 +71,17 @@ class SuspectsOfBugsTest {
         IO.println(
                 String.format(
                         Locale.ROOT,
-                        "%s: %d bugs; first %d, among three %d, wrong lists %d; random steps %.1f and %.1f; CPU time: median %d ms, at most %d ms",
-                        table, score.bugs, score.first, score.amongThree, score.wrong,
-                        hitsOfRandomSteps(results, 1), score.random,
-                        times.get(times.size() / 2).toMillis(), times.getLast().toMillis()));
+                        "%s: %d bugs; first %d, among three %d, wrong lists %d; random steps %.1f"
+                                + " and %.1f; CPU time: median %d ms, at most %d ms",
+                        table,
+                        score.bugs,
+                        score.first,
+                        score.amongThree,
+                        score.wrong,
+                        hitsOfRandomSteps(results, 1),
+                        score.random,
+                        times.get(times.size() / 2).toMillis(),
+                        times.getLast().toMillis()));
         return score;
     }
 
@@ -84,18 +91,30 @@ class SuspectsOfBugsTest {
 
     private static Result measure(SeededBug bug) {
         var instance = bug.faultyInstance();
-        var violation = assertInstanceOf(Verdict.Violated.class, bug.check(instance), bug.description());
+        var violation =
+                assertInstanceOf(Verdict.Violated.class, bug.check(instance), bug.description());
         var trace = violation.trace();
         var start = cpuTime();
         var suspects = Suspects.find(instance, trace, violation.property(), new Control());
         var cpuTime = cpuTime().minus(start);
         int faulty = bug.faultyStateIndex(instance, trace);
         var steps = Values.map(suspects.ranked(), Suspect::stateIndex);
-        IO.println("  %s, %s: step %d of %d, suspects %s, %s".formatted(bug.model(), bug.description(), faulty, trace.length() - 1, steps, suspects.basis()));
+        IO.println(
+                "  %s, %s: step %d of %d, suspects %s, %s"
+                        .formatted(
+                                bug.model(),
+                                bug.description(),
+                                faulty,
+                                trace.length() - 1,
+                                steps,
+                                suspects.basis()));
         assertNotEquals(Suspects.Basis.UNAVAILABLE, suspects.basis(), bug.description());
         for (var suspect : suspects.ranked()) {
             var experiment = suspect.experiment();
-            assertEquals(OptionalInt.of(suspect.stateIndex()), experiment.firstForbidden(trace), experiment.sentence());
+            assertEquals(
+                    OptionalInt.of(suspect.stateIndex()),
+                    experiment.firstForbidden(trace),
+                    experiment.sentence());
         }
         return new Result(trace.length() - 1, steps.size(), steps.indexOf(faulty) + 1, cpuTime);
     }

@@ -4,27 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.common.io.Resources;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-
-import dev.ironwright.explorer.Control;
-import dev.ironwright.explorer.Plan;
-import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.explorer.WalkPlan;
-import dev.ironwright.explorer.internal.simulation.RandomSearch;
-import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.StateClaims;
-import dev.ironwright.invariants.internal.random.RandomSearches;
-import dev.ironwright.protocols.loader.Loader;
-import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.reports.TraceTree;
 import dev.ironwright.reports.explain.Provenance;
 import dev.ironwright.reports.itf.ItfReplay;
-import dev.ironwright.reports.overview.TraceOverview;
 import dev.ironwright.reports.overview.TraceReordering;
 import dev.ironwright.testing.Seeds;
 
@@ -32,13 +19,8 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,7 +43,6 @@ class TracesOfBugsTest {
                     "multi-paxos:any-vote Agreement",
                     "pbft:trusts-primary");
 
-
     @Tag("integration")
     @Test
     void reorderingKeepsTheViolationsOfShallowBugs() {
@@ -78,7 +59,10 @@ class TracesOfBugsTest {
     @Tag("long")
     @Test
     void faultyStepsAreFoundByFollowingValues() {
-        var bugs = SeededBug.readTable("tuned.tsv").stream().filter(it -> List.of("bookkeeping", "guard", "data").contains(it.kind())).toList();
+        var bugs =
+                SeededBug.readTable("tuned.tsv").stream()
+                        .filter(it -> List.of("bookkeeping", "guard", "data").contains(it.kind()))
+                        .toList();
         int nearCount = 0;
         for (var bug : bugs) {
             var instance = bug.faultyInstance();
@@ -87,14 +71,23 @@ class TracesOfBugsTest {
             int faulty = bug.faultyStateIndex(instance, violation.trace());
             nearCount += linksTo(faulty, provenance, violation.property()) <= 4 ? 1 : 0;
         }
-        var result = "%d of %d faulty steps are within four links".formatted(nearCount, bugs.size());
+        var result =
+                "%d of %d faulty steps are within four links".formatted(nearCount, bugs.size());
         IO.println(result);
         assertTrue(bugs.size() == 12 && nearCount >= 11, result);
     }
 
     private static Stream<SeededBug> shallowBugs() {
-        return SHALLOW_BUGS.stream().map(it -> it.split(" ", -1)).map(words ->
-                new SeededBug(words[0], words.length > 1 ? Map.of("claim", words[1]) : Map.of(), "sample", "", "", words[0]));
+        return SHALLOW_BUGS.stream()
+                .map(it -> it.split(" ", -1))
+                .map(words ->
+                        new SeededBug(
+                                words[0],
+                                words.length > 1 ? Map.of("claim", words[1]) : Map.of(),
+                                "sample",
+                                "",
+                                "",
+                                words[0]));
     }
 
     /// Returns the number of values to follow from the claim to a step.
@@ -132,9 +125,12 @@ class TracesOfBugsTest {
             for (int i = 0; i < seedCount; i++) {
                 var report = SeededBug.walk(instance, Seeds.of(300 + i));
                 if (report.verdict() instanceof Verdict.Violated found) {
-                    var reordered = (Verdict.Violated) TraceReordering.applyTo(instance, report).verdict();
+                    var reordered =
+                            (Verdict.Violated) TraceReordering.applyTo(instance, report).verdict();
                     assertSameViolation(instance, found, reordered);
-                    assertTrue(bug.faultyStateIndex(instance, reordered.trace()) < reordered.trace().length());
+                    assertTrue(
+                            bug.faultyStateIndex(instance, reordered.trace())
+                                    < reordered.trace().length());
                     traceCount++;
                     reorderedCount += reordered.trace().equals(found.trace()) ? 0 : 1;
                 }

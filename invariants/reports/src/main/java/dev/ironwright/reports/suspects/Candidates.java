@@ -25,7 +25,8 @@ final class Candidates {
     /// @param stateIndex the state after the first step of the counterexample that it forbids
     /// @param branch the branch of that step
     /// @param mixesUnits whether its condition compares numbers of different [Units]
-    record Finding(Guard guard, int stateIndex, Branch branch, boolean mixesUnits, Remainder remainder) {}
+    record Finding(
+            Guard guard, int stateIndex, Branch branch, boolean mixesUnits, Remainder remainder) {}
 
     /// The work of creating a condition, in the units of [Budget].
     private static final int CONDITION_WORK = 10;
@@ -83,7 +84,7 @@ final class Candidates {
 
     Suspect suspectOf(Finding finding) {
         var guard = finding.guard();
-        
+
         var experiment = new Experiment(reader, guard, guard.sentence(branchesOf(guard.action())));
         return new Suspect(finding.stateIndex(), finding.branch().line(), experiment);
     }

@@ -44,14 +44,16 @@ final class Ranking {
                     .add(finding);
         }
         // The sort is stable, so a tie goes to the later step.
-        var entries = findingsByStep.values().stream()
-                .map(this::entryOf)
-                .sorted(Comparator.comparingDouble(Entry::weight).reversed())
-                .toList();
+        var entries =
+                findingsByStep.values().stream()
+                        .map(this::entryOf)
+                        .sorted(Comparator.comparingDouble(Entry::weight).reversed())
+                        .toList();
         var ranked = new ArrayList<Finding>();
         for (var entry : entries) {
             // The last steps of a deep counterexample often repeat one branch at several hosts.
-            if (!isDeep || ranked.stream().noneMatch(it -> it.branch().equals(entry.best.branch()))) {
+            if (!isDeep
+                    || ranked.stream().noneMatch(it -> it.branch().equals(entry.best.branch()))) {
                 ranked.add(entry.best);
             }
         }

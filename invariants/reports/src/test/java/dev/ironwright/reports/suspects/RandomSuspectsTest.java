@@ -43,6 +43,7 @@ import java.util.stream.IntStream;
 @Tag("integration")
 class RandomSuspectsTest {
     private static final int COUNTEREXAMPLES = 8;
+    private static final List<Network> NETWORKS = List.of(Network.values());
 
     /// The plain search under an experiment decodes every state, so it gets only small models.
     private static final int MAX_SEARCHED_STATES = 3_000;
@@ -50,14 +51,24 @@ class RandomSuspectsTest {
     private record Counterexample(long seed, Instance instance, Trace trace, String claim) {}
 
     private static Iterable<Counterexample> counterexamples() {
-        return () -> IntStream.range(0, 5_000).mapToObj(RandomSuspectsTest::check).flatMap(Optional::stream).iterator();
+        return () ->
+                IntStream.range(0, 5_000)
+                        .mapToObj(RandomSuspectsTest::check)
+                        .flatMap(Optional::stream)
+                        .iterator();
     }
 
     private static Optional<Counterexample> check(int index) {
         long seed = Seeds.of(index);
-        var instance = RandomProtocols.instance(seed, Network.values()[index % Network.values().length]);
-        var plan = Plan.DEFAULT.withWorkers(1).withDeadlock(false).withRandomSearch(false).withMaxStates(500);
-        var verdict = Checker.check(instance, plan, new Control(), Progress.Listener.SILENT).verdict();
+        var instance = RandomProtocols.instance(seed, NETWORKS.get(index % NETWORKS.size()));
+        var plan =
+                Plan.DEFAULT
+                        .withWorkers(1)
+                        .withDeadlock(false)
+                        .withRandomSearch(false)
+                        .withMaxStates(500);
+        var verdict =
+                Checker.check(instance, plan, new Control(), Progress.Listener.SILENT).verdict();
         return verdict instanceof Verdict.Violated it && it.trace().length() > 2
                 ? Optional.of(new Counterexample(seed, instance, it.trace(), it.property()))
                 : Optional.empty();
@@ -71,8 +82,13 @@ class RandomSuspectsTest {
             var budget = new Budget(new Control());
             var tables = new Tables(found.instance);
             var reader = new StepReader(found.instance, new OutcomeLines(found.instance.model()));
-            var exploration = new Exploration(new StateSpace(tables, reader, budget), found.trace, budget);
-            var graph = exploration.graph(new Behaviour(tables, found.instance.model().claim(found.claim).orElseThrow()));
+            var exploration =
+                    new Exploration(new StateSpace(tables, reader, budget), found.trace, budget);
+            var graph =
+                    exploration.graph(
+                            new Behaviour(
+                                    tables,
+                                    found.instance.model().claim(found.claim).orElseThrow()));
             var sets = randomSets(graph, new Random(found.seed));
             var expected = sets.stream().map(it -> searchPlainly(graph, it)).toList();
             assertEquals(expected, ParallelSearch.run(graph, sets, budget), "seed " + found.seed);
@@ -99,7 +115,9 @@ class RandomSuspectsTest {
         for (int i = 0; i < Long.SIZE + 7; i++) {
             var set = i % 2 == 0 ? new BitSet() : (BitSet) violating.clone();
             double density = 0.7 * random.nextDouble();
-            IntStream.range(0, graph.labelFeatures.length).filter(_ -> random.nextDouble() < density).forEach(set::set);
+            IntStream.range(0, graph.labelFeatures.length)
+                    .filter(_ -> random.nextDouble() < density)
+                    .forEach(set::set);
             sets.add(set);
         }
         return sets;
@@ -131,7 +149,9 @@ class RandomSuspectsTest {
                 }
             }
         }
-        var grains = EnumMultiset.create(features.stream().mapToObj(graph.grains::get).toList(), Grain.class);
+        var grains =
+                EnumMultiset.create(
+                        features.stream().mapToObj(graph.grains::get).toList(), Grain.class);
         return Optional.of(new Remainder(visitedCount, grains));
     }
 
@@ -141,7 +161,8 @@ class RandomSuspectsTest {
         for (var found : counterexamples()) {
             var suspects = Suspects.find(found.instance, found.trace, found.claim, new Control());
             assertNotEquals(Suspects.Basis.UNAVAILABLE, suspects.basis(), "seed " + found.seed);
-            if (suspects.basis() == Suspects.Basis.COMPLETE && suspects.stateCount() <= MAX_SEARCHED_STATES) {
+            if (suspects.basis() == Suspects.Basis.COMPLETE
+                    && suspects.stateCount() <= MAX_SEARCHED_STATES) {
                 for (var suspect : suspects.ranked()) {
                     var message = "seed %d: %s".formatted(found.seed, suspect);
                     assertFalse(canViolate(found.instance, suspect.experiment()), message);
@@ -171,11 +192,14 @@ class RandomSuspectsTest {
             for (int r = 0, rowCount = tables.rowsOf(state, rows); r < rowCount; r++) {
                 for (int i = 0; i < rows[r].size(); i++) {
                     tables.apply(state, rows[r], i, next);
-                    var transition = new Trace.Transition(rows[r].event(i).step(), codec.decode(next.state()));
+                    var transition =
+                            new Trace.Transition(
+                                    rows[r].event(i).step(), codec.decode(next.state()));
                     if (experiment.forbids(before, transition)) {
                         continue;
                     }
-                    if (monitor.violation(next) != Monitor.NONE || monitor.stepViolation(next) != Monitor.NONE) {
+                    if (monitor.violation(next) != Monitor.NONE
+                            || monitor.stepViolation(next) != Monitor.NONE) {
                         return true;
                     }
                     if (monitor.admits(next) && seen.add(tables.fingerprint(next.state()))) {

@@ -2,22 +2,21 @@ package dev.ironwright.reports.suspects;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.explorer.Step;
-import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.reports.explain.OutcomeLines;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.reports.explain.OutcomeLines;
 import dev.ironwright.reports.flow.SourceLine;
 import dev.ironwright.reports.suspects.Suspects.Basis;
 
@@ -76,7 +75,8 @@ class SuspectsTest {
             }
             """;
 
-    private static final Model MODEL = Loader.compile(List.of(new SourceFile("Writes.java", SOURCE))).model();
+    private static final Model MODEL =
+            Loader.compile(List.of(new SourceFile("Writes.java", SOURCE))).model();
 
     private static Instance instance(Map<String, String> bounds) {
         return MODEL.within(bounds, Optional.empty());
@@ -106,7 +106,8 @@ class SuspectsTest {
                 "No violation remains if Apply is not taken when in.version < self.version",
                 first.experiment().sentence());
         assertEquals(OptionalInt.of(4), first.experiment().firstForbidden(trace));
-        assertEquals(OptionalInt.empty(), first.experiment().firstForbidden(withoutLastStep(trace)));
+        assertEquals(
+                OptionalInt.empty(), first.experiment().firstForbidden(withoutLastStep(trace)));
         assertEquals(suspects.toString(), find(instance, trace).toString());
     }
 
@@ -118,16 +119,22 @@ class SuspectsTest {
     void crashThatLosesStateIsASuspect() {
         var instance = instance(Map.of("guards", "true", "crashes", "1"));
         var trace = counterexample(instance);
-        var crash = find(instance, trace).ranked().stream().filter(it -> it.stateIndex() == 3).findFirst().orElseThrow();
+        var crash =
+                find(instance, trace).ranked().stream()
+                        .filter(it -> it.stateIndex() == 3)
+                        .findFirst()
+                        .orElseThrow();
         assertEquals(Optional.empty(), crash.line());
-        assertTrue(crash.experiment().sentence().contains("if no host crashes when"), crash.toString());
+        assertTrue(
+                crash.experiment().sentence().contains("if no host crashes when"),
+                crash.toString());
         assertEquals(OptionalInt.of(3), crash.experiment().firstForbidden(trace));
     }
 
     @Test
     void exceptionBeyondTheCounterexampleMakesTheGraphPartial() {
         var instance = instance(Map.of("fails", "true"));
-var suspects = find(instance, counterexample(instance));
+        var suspects = find(instance, counterexample(instance));
         assertEquals(Basis.PARTIAL, suspects.basis());
         assertEquals(4, suspects.ranked().getFirst().stateIndex());
     }
@@ -137,7 +144,9 @@ var suspects = find(instance, counterexample(instance));
         var instance = instance(Map.of("noise", "1"));
         var suspects = find(instance, counterexample(instance));
         assertEquals(Basis.PARTIAL, suspects.basis());
-        assertTrue(suspects.ranked().stream().anyMatch(it -> it.stateIndex() == 4), suspects.toString());
+        assertTrue(
+                suspects.ranked().stream().anyMatch(it -> it.stateIndex() == 4),
+                suspects.toString());
     }
 
     @Test
@@ -158,7 +167,9 @@ var suspects = find(instance, counterexample(instance));
         var trace = counterexample(instance);
         var none = Suspects.none(Basis.UNAVAILABLE);
         assertEquals(none, find(instance, withoutLastStep(trace)));
-        assertEquals(none, find(instance, new Trace(trace.stateAt(1), trace.transitions().subList(1, 4))));
+        assertEquals(
+                none,
+                find(instance, new Trace(trace.stateAt(1), trace.transitions().subList(1, 4))));
         assertEquals(none, Suspects.find(instance, trace, "Unknown", new Control()));
     }
 
