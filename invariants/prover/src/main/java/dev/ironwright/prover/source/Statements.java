@@ -235,7 +235,7 @@ final class Statements {
                             "a synchronized statement", "Remove it, because each step is atomic.");
             default ->
                     new UnsupportedConstructException(
-                            "a " + Expressions.kindName(statement) + " statement",
+                            "a local " + Expressions.kindName(statement),
                             "Declare it as a member of the model's class.");
         };
     }

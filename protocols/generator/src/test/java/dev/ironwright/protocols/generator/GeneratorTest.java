@@ -149,16 +149,18 @@ class GeneratorTest {
     }
 
     @Test
-    void localEnumIsRejectedWithItsLineNumber() {
+    void codeThatOnlyJavacParsesIsRejectedWithItsLineNumber() {
         var model =
                 Models.text("models/LockService.java")
                         .replace(
-                                "if (!self.held)", "enum Odd { ONE }\n            if (!self.held)");
+                                "if (!self.held)",
+                                "int non = 2, sealed = 1, one = non-sealed;\n"
+                                        + "            if (!self.held)");
         var rejection =
                 assertThrows(
                         GenerationException.class,
                         () -> Generator.generate(Models.of("LockService.java", model)));
-        assertTrue(rejection.getMessage().contains("(line 38,col 18)"), rejection::getMessage);
+        assertTrue(rejection.getMessage().contains("(line 38,col "), rejection::getMessage);
     }
 
     @Tag("integration")

@@ -50,7 +50,8 @@ class JavaIdiomsTest {
                 "nested-roles",
                 "generated-names",
                 "evaluation-order",
-                "local-classes"
+                "local-classes",
+                "local-enums"
             })
     void generatedServerCompilesAndMatchesModel(String idiom) {
         var model = load(text(idiom));

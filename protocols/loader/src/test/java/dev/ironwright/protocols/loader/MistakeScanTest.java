@@ -142,7 +142,8 @@ class MistakeScanTest {
     @Test
     void syntaxUnsupportedByScannerCausesOnlyWarning() {
         var model =
-                ModelText.with("", "static int f() { enum Way { UP } return Way.UP.ordinal(); }");
+                ModelText.with(
+                        "", "static int f() { int non = 2, sealed = 1; return non-sealed; }");
         var warning = Loader.compile(List.of(model)).warnings().getFirst();
         assertTrue(warning.message().contains("not scanned"), warning::render);
         assertEquals("Toy.java", warning.file());

@@ -145,7 +145,13 @@ class SourcesTest {
     @Test
     void typeIsLocatedDespiteParseErrorInItsFile() {
         var text =
-                "class A {\n    record B() {}\n    void f() { enum E { X } }\n    record C() {}\n}";
+                """
+                class A {
+                    record B() {}
+                    int f(int non, int sealed) { return non-sealed; }
+                    record C() {}
+                }
+                """;
         var sources = Sources.of(List.of(new SourceFile("A.java", text)));
         var site = new Mistake.Site("A$B", "", 0, Optional.empty(), Optional.empty());
         assertEquals(2, sources.locate(site).orElseThrow().firstLine());

@@ -107,7 +107,10 @@ class WarningKindsTest {
         var error =
                 assertThrows(
                         MistakeException.class,
-                        () -> load("long now() { enum Unit { NANOS } return System.nanoTime(); }"));
+                        () ->
+                                load(
+                                        "long now() { int non = 2, sealed = 1; return non-sealed +"
+                                                + " System.nanoTime(); }"));
         assertEquals(Mistake.Kind.IMPURE, error.mistake().kind());
     }
 

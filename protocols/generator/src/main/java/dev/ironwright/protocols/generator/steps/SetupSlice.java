@@ -12,6 +12,7 @@ import com.github.javaparser.ast.nodeTypes.SwitchNode;
 import com.github.javaparser.ast.stmt.ExpressionStmt;
 import com.github.javaparser.ast.stmt.IfStmt;
 import com.github.javaparser.ast.stmt.LocalClassDeclarationStmt;
+import com.github.javaparser.ast.stmt.LocalEnumDeclarationStmt;
 import com.github.javaparser.ast.stmt.LocalRecordDeclarationStmt;
 import com.github.javaparser.ast.stmt.ReturnStmt;
 import com.github.javaparser.ast.stmt.Statement;
@@ -145,6 +146,7 @@ final class SetupSlice {
             return Symbols.of(binding.parameter()).stream().toList();
         }
         if (item.code() instanceof LocalRecordDeclarationStmt
+                || item.code() instanceof LocalEnumDeclarationStmt
                 || item.code() instanceof LocalClassDeclarationStmt) {
             return item.code().findFirst(TypeDeclaration.class).flatMap(Symbols::of).stream()
                     .toList();
