@@ -16,6 +16,7 @@ import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.prover.contract.ContractFormula;
 import dev.ironwright.prover.library.Library;
@@ -29,6 +30,7 @@ import dev.ironwright.prover.validation.BoundedComparison.Agreement;
 import dev.ironwright.prover.value.Equality;
 import dev.ironwright.prover.value.Failures;
 import dev.ironwright.prover.value.Layout;
+import dev.ironwright.prover.value.QueuedPacket;
 import dev.ironwright.prover.value.Role;
 import dev.ironwright.prover.value.SymbolicClocks;
 import dev.ironwright.prover.value.SymbolicCollection;
@@ -42,7 +44,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -132,6 +136,7 @@ class LibraryConsistencyTest {
         var at = new Layout.HostContext(Layout.EMPTY.withRole(role), role, role.host(Terms.ZERO));
         var clocks = new SymbolicClocks((_, index) -> Terms.plus(index, Terms.ONE));
         var inputs = new UnknownValues("", Map.of(), _ -> {}).read(type, "inputs", List.of());
+        var queue = queueOf(inputs.field(2).elements(), role.host(Terms.ZERO));
         var attempt =
                 Failures.attempt(() ->
                         evaluator.call(
@@ -140,7 +145,8 @@ class LibraryConsistencyTest {
                                 example.methodName(),
                                 new Value.Internal(at),
                                 Value.composite(Ghost.HostStep.class),
-                                new Value.Internal(new SymbolicClocks.View(at.layout(), clocks))));
+                                new Value.Internal(new SymbolicClocks.View(at.layout(), clocks)),
+                                queue));
         var value = attempt.result();
         var contract = new ContractFormula(evaluator, type);
         var isInconsistent = Failures.inAxiom(() -> violationSeenBy(contract, value));
@@ -148,9 +154,13 @@ class LibraryConsistencyTest {
         var all = type.getDeclaredMethod("all");
         var method =
                 type.getDeclaredMethod(
-                        example.methodName(), Local.class, Ghost.HostStep.class, Environment.class);
-        all.setAccessible(true);
-        method.setAccessible(true);
+                        example.methodName(),
+                        Local.class,
+                        Ghost.HostStep.class,
+                        Environment.class,
+                        List.class);
+        var realQueue = type.getDeclaredMethod("queue");
+        AccessibleObject.setAccessible(new Method[] {all, method, realQueue}, true);
         Function<String, Term> facts =
                 example.needsUnfolding() ? new Definitions(evaluator, true)::of : _ -> Terms.TRUE;
         var local = examples.loaded().model().within(Map.of(), Optional.empty()).local(0);
@@ -166,7 +176,7 @@ class LibraryConsistencyTest {
                     () -> "inconsistent for " + input);
             assertTrue(calls.satisfiesFacts(facts), () -> "a fact is false for " + input);
             try {
-                var result = method.invoke(input, local, null, time);
+                var result = method.invoke(input, local, null, time, realQueue.invoke(input));
                 if (isComparable(value) && !calls.interpretation().satisfies(attempt.failure())) {
                     assertResult(result, value, input, facts);
                 }
@@ -178,6 +188,22 @@ class LibraryConsistencyTest {
                         () -> "the translation misses " + e.getCause() + " for " + input);
             }
         }
+    }
+
+    /// Returns the symbolic counterpart of `Inputs.queue`.
+    private static Value queueOf(SymbolicCollection numbers, Value host)
+            throws ClassNotFoundException {
+        var ping = examples.classNamed("Ping");
+        var network =
+                SymbolicCollection.indices(numbers.size())
+                        .map(index -> {
+                            var message = Value.composite(ping, numbers.elementAt(index.term()));
+                            return new QueuedPacket(
+                                            Value.composite(Packet.class, host, host, message),
+                                            List.of(index.term()))
+                                    .asElement();
+                        });
+        return network.map(it -> QueuedPacket.of(it).asQueued(network));
     }
 
     private static boolean isComparable(Value value) {

@@ -89,6 +89,12 @@ record LibraryExamples(List<Example> all, Loaded loaded) {
                                         new Packets<>(Values.map(xs, x -> new Packet<>(ids.get(x % 2), ids.get(0), new Ping(x))))));
                     return all;
                 }
+                List<Queued<Ping>> queue() {
+                    List<Message> all = Values.map(xs, Ping::new);
+                    var id = HostId.of(Node.class, 0);
+                    return IntStream.range(0, xs.size())
+                            .mapToObj(i -> new Queued<>(id, id, (Ping) all.get(i), all.subList(0, i), all.subList(i + 1, all.size()))).toList();
+                }
                 static String text(int i) { return List.of("", "-1", "01", "2147483648", "-").get(i); }
                 METHODS
             }
@@ -108,7 +114,7 @@ record LibraryExamples(List<Example> all, Loaded loaded) {
                 var body = code.endsWith(";") ? code : "return " + code + ";";
                 examples.add(new Example(translator, line, name));
                 methods.append(
-                        "Object %s(Local at, Ghost.HostStep step, Environment time) { %s }\n"
+                        "Object %s(Local at, Ghost.HostStep step, Environment time, List<Queued<Ping>> queue) { %s }\n"
                                 .formatted(name, body));
             }
         }
