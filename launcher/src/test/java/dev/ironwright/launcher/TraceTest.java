@@ -155,6 +155,31 @@ class TraceTest {
     }
 
     @Test
+    void replayNamesTheStepInvariantThatTheLastStepViolates() throws IOException {
+        var source =
+                """
+                import dev.ironwright.protocols.*;
+                public class Fall implements Protocol<Fall.Bounds> {
+                    record Bounds() {}
+                    record Mark(int height) {}
+                    public Setup setup(Bounds bounds) { return new Setup().shared(new Mark(1)); }
+                    record Drop() implements SharedAction<Mark> {
+                        public Outcome<Mark> step(Mark mark) { return to(new Mark(0)); }
+                    }
+                    record NeverFalls(Change<Mark> mark) implements StepInvariant {
+                        public boolean holds() { return mark.after().height >= mark.before().height; }
+                    }
+                }
+                """;
+        var model = Files.writeString(folder.resolve("Fall.java"), source).toString();
+        var trace = folder.resolve("fall.itf.json").toString();
+        assertEquals(12, Run.of("check", model, "--trace", trace).exit());
+
+        var out = Run.of("trace", trace, model).out().replaceAll("\\s+", " ");
+        assertTrue(out.matches(".*NeverFalls.* is false in the last step\\..*"), out);
+    }
+
+    @Test
     void missingTraceFileIsRejected() {
         var run = Run.of("trace", folder.resolve("nothing.itf.json").toString());
         assertEquals(151, run.exit());

@@ -17,6 +17,7 @@ import dev.ironwright.reports.text.TraceText;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Reports whether a model accepts a stored trace and, if not, where the two diverge.
 public final class ReplayText {
@@ -76,14 +77,24 @@ public final class ReplayText {
         return lines;
     }
 
-    /// Returns a sentence that states whether the trace's last state violates an invariant.
+    /// Returns a sentence that states whether the trace's last state or last step violates a claim.
     private String lastStateSentence(Trace trace) {
-        return new StateClaims(instance)
-                .violation(trace.last())
-                .map(violation ->
-                        ModelDescriptions.formatClaimInstance(violation.tuple(), instance)
-                                + " is false in the last state.")
+        var claims = new StateClaims(instance);
+        var states = trace.states();
+        return claims.violation(trace.last())
+                .map(it -> sentenceFor(it, "state"))
+                .or(() ->
+                        states.size() < 2
+                                ? Optional.empty()
+                                : claims.stepViolation(states.get(states.size() - 2), trace.last())
+                                        .map(it -> sentenceFor(it, "step")))
                 .orElse("The last state satisfies all invariants.");
+    }
+
+    private String sentenceFor(StateClaims.Violation violation, String place) {
+        return "%s is false in the last %s."
+                .formatted(
+                        ModelDescriptions.formatClaimInstance(violation.tuple(), instance), place);
     }
 
     private List<String> rejectionLines(int stateNumber, TraceEvent event, RejectionReason reason) {
