@@ -80,7 +80,8 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
-    <microraft.version>0.9</microraft.version>
+    <!-- The example that tests MicroRaft shows defects of this version, and the benchmarks name it. -->
+    <microraft.version>0.7</microraft.version>
     <nullaway.version>0.14.4</nullaway.version>
     <netty.version>4.2.22.Final</netty.version>
     <pdfbox.version>3.0.8</pdfbox.version>

@@ -51,9 +51,9 @@ public final class ServerSpeed {
 
     private static final String IN_MEMORY_LABEL = "IronRSL in memory, 64 clients";
     private static final String ON_DISK_LABEL = "IronRSL on disk, 64 clients";
-    private static final String MICRO_RAFT_LABEL = "MicroRaft 0.9 in memory, 64 clients";
+    private static final String MICRO_RAFT_LABEL = "MicroRaft 0.7 in memory, 64 clients";
     private static final String DEDUPLICATING_LABEL =
-            "MicroRaft 0.9 in memory, deduplicating, 64 clients";
+            "MicroRaft 0.7 in memory, deduplicating, 64 clients";
     private static final String KV_SET_LABEL = "IronKV in memory, SET, 64 clients";
     private static final String KV_GET_LABEL = "IronKV in memory, GET, 64 clients";
     private static final String FEW_KEYS_LABEL = "IronRSL on disk, 100 keys, 64 clients";
