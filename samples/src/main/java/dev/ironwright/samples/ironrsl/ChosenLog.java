@@ -38,9 +38,9 @@ public record ChosenLog(Application application, int rememberedClients, Set<Mess
     }
 
     /// Returns the specification's state after the first slots.
-    public RslSpec.State stateAfter(long slots) {
+    public RslMachine.State stateAfter(long slots) {
         return slots <= 0
-                ? RslSpec.initial(application, rememberedClients)
+                ? RslMachine.initial(application, rememberedClients)
                 : stateAfter(slots - 1).executeBatch(batchAt(slots - 1));
     }
 }

@@ -12,9 +12,9 @@ public interface RslRefinement {
     /// Maps the replicas to one state machine that has executed all consecutively chosen
     /// batches. A vote that fills a gap may correspond to several specification steps.
     record RefinesRslSpec(Packets<Message2b> votes, Packets<Message2a> proposals, Bounds bounds)
-            implements Refinement<RslSpec.State> {
+            implements Refinement<RslMachine.State> {
         @Override
-        public RslSpec.State abstraction() {
+        public RslMachine.State abstraction() {
             var log = chosenLog(votes, bounds);
             return log.stateAfter(log.length());
         }
@@ -39,7 +39,7 @@ public interface RslRefinement {
 
     /// The machine allows every reply that was sent.
     record ReplySentIsAllowed(
-            Packet<MessageReply> sent, RslSpec.State machine, Packets<MessageRequest> requests)
+            Packet<MessageReply> sent, RslMachine.State machine, Packets<MessageRequest> requests)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -58,7 +58,7 @@ public interface RslRefinement {
 
     /// Every request that the machine has taken was sent by its client.
     record ExecutedRequestWasSent(
-            RslSpec.State machine, Packets<MessageRequest> sent, Bounds bounds)
+            RslMachine.State machine, Packets<MessageRequest> sent, Bounds bounds)
             implements Invariant {
         @Override
         public boolean holds() {

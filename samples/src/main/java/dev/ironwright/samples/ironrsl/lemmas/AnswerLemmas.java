@@ -1,8 +1,8 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
 import static dev.ironwright.protocols.SessionTable.FIRST_EVICTABLE;
-import static dev.ironwright.samples.ironrsl.RslSpec.isExpiryError;
-import static dev.ironwright.samples.ironrsl.RslSpec.isIgnored;
+import static dev.ironwright.samples.ironrsl.RslMachine.isExpiryError;
+import static dev.ironwright.samples.ironrsl.RslMachine.isIgnored;
 import static dev.ironwright.samples.ironrsl.lemmas.SingleMachine.appOf;
 import static dev.ironwright.samples.ironrsl.lemmas.SingleMachine.storedIn;
 import static dev.ironwright.samples.ironrsl.lemmas.TableTerms.capacityOf;

@@ -2,7 +2,7 @@ package dev.ironwright.samples.ironrsl.lemmas;
 
 import static dev.ironwright.protocols.SessionTable.FIRST_DISCARDABLE;
 import static dev.ironwright.protocols.SessionTable.FIRST_EVICTABLE;
-import static dev.ironwright.samples.ironrsl.RslSpec.isExpiryError;
+import static dev.ironwright.samples.ironrsl.RslMachine.isExpiryError;
 import static dev.ironwright.samples.ironrsl.lemmas.TableTerms.covers;
 import static dev.ironwright.samples.ironrsl.lemmas.TableTerms.isKept;
 import static dev.ironwright.samples.ironrsl.lemmas.TableTerms.isTable;

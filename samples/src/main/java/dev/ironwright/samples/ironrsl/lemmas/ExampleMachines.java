@@ -16,8 +16,8 @@ import dev.ironwright.samples.ironrsl.Client;
 import dev.ironwright.samples.ironrsl.Reply;
 import dev.ironwright.samples.ironrsl.Request;
 import dev.ironwright.samples.ironrsl.RequestBatch;
+import dev.ironwright.samples.ironrsl.RslMachine;
 import dev.ironwright.samples.ironrsl.RslMessage.Message2b;
-import dev.ironwright.samples.ironrsl.RslSpec;
 import dev.ironwright.samples.ironrsl.lemmas.SingleMachine.Machine;
 import dev.ironwright.samples.ironrsl.lemmas.SingleMachine.Step;
 
@@ -51,13 +51,13 @@ interface ExampleMachines {
     }
 
     /// Pairs each step with the specification's state before it.
-    static <C> List<C> withSpecState(BiFunction<RslSpec.State, Step, C> contract) {
+    static <C> List<C> withSpecState(BiFunction<RslMachine.State, Step, C> contract) {
         return steps().map(it -> contract.apply(specStateBefore(it), it)).toList();
     }
 
-    private static RslSpec.State specStateBefore(Step step) {
+    private static RslMachine.State specStateBefore(Step step) {
         var machine = step.machine();
-        var state = RslSpec.initial(machine.application(), machine.rememberedClients());
+        var state = RslMachine.initial(machine.application(), machine.rememberedClients());
         for (long position = 0; position < step.position(); position++) {
             state = state.take(machine.requestAt(position));
         }

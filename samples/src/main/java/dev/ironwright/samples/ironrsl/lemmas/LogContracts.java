@@ -5,8 +5,8 @@ import dev.ironwright.protocols.Proof;
 import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.samples.ironrsl.Application;
 import dev.ironwright.samples.ironrsl.ChosenLog;
+import dev.ironwright.samples.ironrsl.RslMachine;
 import dev.ironwright.samples.ironrsl.RslMessage.Message2b;
-import dev.ironwright.samples.ironrsl.RslSpec;
 
 import java.util.List;
 import java.util.Set;
@@ -44,7 +44,7 @@ interface LogContracts {
         public boolean holds() {
             long end = log.length();
             return log.stateAfter(0)
-                            .equals(RslSpec.initial(log.application(), log.rememberedClients()))
+                            .equals(RslMachine.initial(log.application(), log.rememberedClients()))
                     && end >= 0
                     && !log.isChosen(end)
                     && log.votes().stream().noneMatch(it -> it.opn() == end)

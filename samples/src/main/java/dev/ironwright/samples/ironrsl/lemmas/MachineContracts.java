@@ -1,6 +1,6 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
-import static dev.ironwright.samples.ironrsl.RslSpec.isExpiryError;
+import static dev.ironwright.samples.ironrsl.RslMachine.isExpiryError;
 import static dev.ironwright.samples.ironrsl.lemmas.SingleMachine.deduplicates;
 import static dev.ironwright.samples.ironrsl.lemmas.SingleMachine.stepsBefore;
 

@@ -14,6 +14,7 @@ import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.protocols.SessionTable;
 import dev.ironwright.protocols.StepSequence;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
+import dev.ironwright.samples.ironrsl.RslMachine;
 import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
 import dev.ironwright.samples.ironrsl.RslMessage.Message2b;
 import dev.ironwright.samples.ironrsl.RslMessage.MessageReply;
@@ -74,9 +75,9 @@ import java.util.stream.LongStream;
 interface RefinementLemmas {
 
     /// A step executes the slots by which it extends the chosen log.
-    record NewSlotsExecute() implements StepSequence<RefinesRslSpec, RslSpec.State> {
+    record NewSlotsExecute() implements StepSequence<RefinesRslSpec, RslMachine.State> {
         @Override
-        public List<RslSpec.State> states(RefinesRslSpec before, RefinesRslSpec after) {
+        public List<RslMachine.State> states(RefinesRslSpec before, RefinesRslSpec after) {
             var log = chosenLog(after.votes(), after.bounds());
             long start = chosenLog(before.votes(), before.bounds()).length();
             return LongStream.rangeClosed(start, log.length()).mapToObj(log::stateAfter).toList();
@@ -148,7 +149,7 @@ interface RefinementLemmas {
             })
     record ChosenLogAllowsReplies(
             Packet<MessageReply> sent,
-            RslSpec.State machine,
+            RslMachine.State machine,
             Packets<MessageRequest> requests,
             Packets<Message2b> votes,
             Bounds bounds)
@@ -180,7 +181,8 @@ interface RefinementLemmas {
                 LogIsMirrored.class,
                 MirrorHasTheSteps.class
             })
-    record RequestsExecuteAtMostOnce(RslSpec.State machine, Packets<Message2b> votes, Bounds bounds)
+    record RequestsExecuteAtMostOnce(
+            RslMachine.State machine, Packets<Message2b> votes, Bounds bounds)
             implements Instantiates<Machine> {
         @Override
         public Machine unknown() {
@@ -201,7 +203,7 @@ interface RefinementLemmas {
                                     .noneMatch(j -> repeats(steps.get(i), steps.get(j))));
         }
 
-        private boolean repeats(RslSpec.Step step, RslSpec.Step earlier) {
+        private boolean repeats(RslMachine.Step step, RslMachine.Step earlier) {
             var request = earlier.request();
             int capacity = bounds.parameters().rememberedClients();
             return capacity > 0

@@ -1,7 +1,7 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
 import static dev.ironwright.protocols.SessionTable.FIRST_EVICTABLE;
-import static dev.ironwright.samples.ironrsl.RslSpec.isExpiryError;
+import static dev.ironwright.samples.ironrsl.RslMachine.isExpiryError;
 import static dev.ironwright.samples.ironrsl.lemmas.TableTerms.covers;
 import static dev.ironwright.samples.ironrsl.lemmas.TableTerms.isFor;
 import static dev.ironwright.samples.ironrsl.lemmas.TableTerms.isKept;

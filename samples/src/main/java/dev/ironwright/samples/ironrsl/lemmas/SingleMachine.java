@@ -1,7 +1,7 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
-import static dev.ironwright.samples.ironrsl.RslSpec.isExpiryError;
-import static dev.ironwright.samples.ironrsl.RslSpec.isIgnored;
+import static dev.ironwright.samples.ironrsl.RslMachine.isExpiryError;
+import static dev.ironwright.samples.ironrsl.RslMachine.isIgnored;
 
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Opaque;

@@ -11,8 +11,9 @@ import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.samples.ironrsl.ChosenLog;
 import dev.ironwright.samples.ironrsl.Parameters;
 import dev.ironwright.samples.ironrsl.Request;
+import dev.ironwright.samples.ironrsl.RslMachine;
+import dev.ironwright.samples.ironrsl.RslMachine.State;
 import dev.ironwright.samples.ironrsl.RslSpec;
-import dev.ironwright.samples.ironrsl.RslSpec.State;
 import dev.ironwright.samples.ironrsl.lemmas.LogContracts.LogEndsAtAGap;
 import dev.ironwright.samples.ironrsl.lemmas.LogContracts.SlotHasItsVote;
 import dev.ironwright.samples.ironrsl.lemmas.MachineContracts.OnlyExecutionChangesTheApp;
@@ -45,8 +46,8 @@ interface SpecContracts {
                                 state.steps().get((int) it.position()).equals(specStepOf(it)));
     }
 
-    private static RslSpec.Step specStepOf(Step step) {
-        return new RslSpec.Step(
+    private static RslMachine.Step specStepOf(Step step) {
+        return new RslMachine.Step(
                 step.request(),
                 step.executes() ? Optional.of(step.answer()) : Optional.empty(),
                 step.machine().appAt(step.position() + 1));
@@ -143,7 +144,7 @@ interface SpecContracts {
         @Override
         public boolean holds() {
             return mirrors(
-                    RslSpec.initial(machine.application(), machine.rememberedClients()),
+                    RslMachine.initial(machine.application(), machine.rememberedClients()),
                     machine,
                     0);
         }
