@@ -22,7 +22,9 @@ class SimulationRequestTest {
         var timed = SimulationOptions.parse(1, Map.of("--max-time", "1h"));
         assertEquals(Long.MAX_VALUE, timed.maxSteps());
         assertEquals(OptionalInt.empty(), timed.walks());
-        assertEquals(Plan.DEFAULT, SimulationOptions.parse(1, Map.of("--max-steps", "5")).plan());
+        assertEquals(
+                Plan.DEFAULT.withSelectedSets(true),
+                SimulationOptions.parse(1, Map.of("--max-steps", "5")).plan());
         assertEquals(1_000_000, SimulationOptions.parse(1, Map.of()).maxSteps());
     }
 
