@@ -92,7 +92,7 @@ class AnalysisViewModelTest {
                         OptionalInt.of(7000),
                         Long.MAX_VALUE,
                         WalkPlan.Choice.UNIFORM,
-                        Plan.DEFAULT),
+                        Plan.DEFAULT.withSelectedSets(true)),
                 SimulationOptions.parse(42, form.commandLineOptions(42, true)));
     }
 }

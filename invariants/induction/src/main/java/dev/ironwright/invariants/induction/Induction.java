@@ -11,6 +11,7 @@ import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.induction.inference.InferenceRequest;
 import dev.ironwright.invariants.induction.inference.InvariantInferrer;
 import dev.ironwright.invariants.induction.lemma.LemmaFinder;
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 
@@ -97,8 +98,8 @@ public final class Induction {
         if (setup.breaksConnections()
                 || setup.network() == Network.CONNECTIONS && setup.faults().partitions() > 0) {
             throw new InductionException(
-                    "the model has faults on connections, which induction does not support; use"
-                            + " prove");
+                    "the model has faults on connections, which induction does not support; use "
+                            + Advice.PROVER_NAME.text());
         }
     }
 }

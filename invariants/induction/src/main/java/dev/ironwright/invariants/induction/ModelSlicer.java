@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.induction;
 
 import dev.ironwright.invariants.induction.domain.InductionException;
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.protocols.Final;
 import dev.ironwright.protocols.Ghosts;
 import dev.ironwright.protocols.Invariant;
@@ -47,8 +48,9 @@ record ModelSlicer(Instance fullInstance) {
                 && (fullInstance.setup().ghosts().size() > 1
                         || Ghosts.readHostState(fullInstance.setup()))) {
             throw new InductionException(
-                    "induction supports only one ghost, which must not read a host's state. Use"
-                            + " prove, or name claims that read no ghost.");
+                    "induction supports only one ghost, which must not read a host's state. Use "
+                            + Advice.PROVER_NAME.text()
+                            + ", or name claims that read no ghost.");
         }
         var setup = needsGhost ? fullInstance.setup() : fullInstance.setup().withoutGhost();
         return new Instance(

@@ -6,6 +6,7 @@ import static dev.ironwright.prover.logic.Terms.not;
 import static dev.ironwright.prover.logic.Terms.or;
 import static dev.ironwright.prover.logic.Terms.truth;
 
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.protocols.FairOnly;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Receive;
@@ -84,7 +85,9 @@ public final class SymbolicFairness {
         if (new ConnectionSteps(system).canBreak()) {
             throw new UnsupportedConstructException(
                     "a liveness proof on connections that a crash or a reset can break",
-                    "Check the liveness claims, and prove the others with --property.");
+                    "Check the liveness claims instead. To prove another claim, "
+                            + Advice.SELECT_CLAIM.text()
+                            + ".");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.ironwright.prover.system;
 
 import dev.ironwright.invariants.claims.UncachedClaimCheck;
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Conjunction;
@@ -111,7 +112,9 @@ public final class SymbolicClaim implements Property {
         if (type.is(Linearizable.class)) {
             throw new UnsupportedConstructException(
                     "a Linearizable claim",
-                    "Name the other claims with --property. To prove that the service acts as one"
+                    "To prove another claim, "
+                            + Advice.SELECT_CLAIM.text()
+                            + ". To prove that the service acts as one"
                             + " object, state a Refinement.");
         }
         if (SAFETY_KINDS.stream().filter(type::is).count() != 1
