@@ -254,7 +254,9 @@ public final class ServerConnections implements Executor, AutoCloseable {
         public int onGreeting(Connection connection, Greeting peerGreeting)
                 throws PeerRejectedException {
             if (isRetired) {
-                throw new PeerRejectedException(CloseReason.HERE, "the sessions have ended");
+                // The server has accepted this client, and would take a rejection for a request.
+                connection.close(CloseReason.HERE, "the sessions have ended");
+                return MAX_RESPONSE_BYTES;
             }
             greeting.checkSameCluster(peerGreeting);
             peerGreeting.checkSender(server);
