@@ -78,7 +78,7 @@ class IronFleetProofsTest {
                 report.findings().fixedBounds());
     }
 
-    @Tag("integration")
+    @Tag("long")
     @Test
     void ironRslIsOneMachine() {
         assertOneMachine(0);
