@@ -13,6 +13,31 @@ import java.util.stream.IntStream;
             Handover.ExecutedOnce.class
         },
         guesses = false)
+@Proof(
+        of = Handover.OneSuccessor.class,
+        followsFrom = {
+            HandoverLemmas.StopsAtFirstSeal.class,
+            HandoverLemmas.GroupsFormAChain.class,
+            HandoverLemmas.ReplicaFollowsItsGroup.class
+        })
+@Proof(
+        of = Handover.OneGroupServes.class,
+        followsFrom = {
+            HandoverLemmas.GroupsFormAChain.class,
+            HandoverLemmas.ReplicaFollowsItsGroup.class
+        })
+@Proof(
+        of = Handover.NoAcknowledgedWriteIsLost.class,
+        followsFrom = {
+            HandoverLemmas.GroupsFormAChain.class,
+            HandoverLemmas.ReplicaFollowsItsGroup.class,
+            HandoverLemmas.ReplicaHasWrites.class,
+            HandoverLemmas.ReplyWasExecuted.class,
+            HandoverLemmas.ReplicaMatchesSessions.class
+        })
+@Proof(
+        of = Handover.ExecutedOnce.class,
+        followsFrom = HandoverLemmas.ReplicaMatchesSessions.class)
 interface HandoverLemmas {
 
     /// Whether the service has every write among the first entries of the log.
@@ -49,6 +74,7 @@ interface HandoverLemmas {
     }
 
     /// A seal names a higher site.
+    @Proof
     record SealsAscend(Handover.Logs logs) implements Invariant {
         @Override
         public boolean holds() {
@@ -65,6 +91,7 @@ interface HandoverLemmas {
     }
 
     /// A group executes its log up to the first seal at most, and that seal names its successor.
+    @Proof(uses = {SealsAscend.class, ReplicaFollowsItsGroup.class})
     record StopsAtFirstSeal(Handover.Logs logs, Handover.Past past) implements Invariant {
         @Override
         public boolean holds() {
@@ -89,6 +116,7 @@ interface HandoverLemmas {
 
     /// The groups that have started form one chain: each but the last is sealed, and no seal
     /// skips a group or names a rival of one.
+    @Proof(uses = {StopsAtFirstSeal.class, ReplicaFollowsItsGroup.class, SnapshotIsFinal.class})
     record GroupsFormAChain(Handover.Past past) implements Invariant {
         @Override
         public boolean holds() {
@@ -107,6 +135,7 @@ interface HandoverLemmas {
     }
 
     /// A replica is sealed exactly if it has reached its group's seal.
+    @Proof(uses = {StopsAtFirstSeal.class, SnapshotIsFinal.class})
     record ReplicaFollowsItsGroup(At<Handover.Replica> replica, Handover.Past past)
             implements Invariant {
         @Override
@@ -129,6 +158,13 @@ interface HandoverLemmas {
     }
 
     /// A replica has the writes of all earlier groups, and those that it has executed.
+    @Proof(
+            uses = {
+                StopsAtFirstSeal.class,
+                GroupsFormAChain.class,
+                ReplicaFollowsItsGroup.class,
+                SnapshotIsFinal.class
+            })
     record ReplicaHasWrites(At<Handover.Replica> replica, Handover.Logs logs, Handover.Past past)
             implements Invariant {
         @Override
@@ -141,6 +177,13 @@ interface HandoverLemmas {
     }
 
     /// A snapshot carries its group's seal, and all writes up to that seal.
+    @Proof(
+            uses = {
+                StopsAtFirstSeal.class,
+                GroupsFormAChain.class,
+                ReplicaFollowsItsGroup.class,
+                ReplicaHasWrites.class
+            })
     record SnapshotIsFinal(Packet<Handover.Snapshot> packet, Handover.Logs logs, Handover.Past past)
             implements Invariant {
         @Override
@@ -152,6 +195,7 @@ interface HandoverLemmas {
     }
 
     /// A reply is for a write that its group has executed.
+    @Proof(uses = ReplicaFollowsItsGroup.class)
     record ReplyWasExecuted(Packet<Handover.Reply> packet, Handover.Logs logs, Handover.Past past)
             implements Invariant {
         @Override
@@ -164,6 +208,7 @@ interface HandoverLemmas {
         }
     }
 
+    @Proof(uses = SnapshotMatchesSessions.class)
     record ReplicaMatchesSessions(At<Handover.Replica> replica) implements Invariant {
         @Override
         public boolean holds() {
@@ -171,6 +216,7 @@ interface HandoverLemmas {
         }
     }
 
+    @Proof(uses = ReplicaMatchesSessions.class)
     record SnapshotMatchesSessions(Packet<Handover.Snapshot> packet) implements Invariant {
         @Override
         public boolean holds() {
