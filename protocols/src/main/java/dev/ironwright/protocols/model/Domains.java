@@ -14,6 +14,7 @@ import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.Values;
 
+import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -72,8 +73,38 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
         }
         return subsetElement(parameter)
                 .<List<?>>map(element -> subsetsOf(ownerClass, element))
-                .or(() -> find(parameter))
+                .or(() -> findDomainByName(parameter).map(it -> fitting(ownerClass, parameter, it)))
+                .or(() -> findDomainByType(parameter))
                 .orElseThrow(() -> noDomainError(ownerClass, parameter));
+    }
+
+    /// Returns the values of a named domain.
+    ///
+    /// @throws MistakeException if the parameter cannot hold one of them
+    private List<?> fitting(Class<?> ownerClass, Parameter parameter, List<?> values) {
+        var type = TypeToken.of(parameter.type()).getRawType();
+        // An array element unboxes and widens a value as a constructor's argument does.
+        var element = Array.newInstance(type, 1);
+        for (var value : values) {
+            try {
+                Array.set(element, 0, value);
+            } catch (IllegalArgumentException _) {
+                throw new Mistake(
+                                Mistake.Kind.NO_DOMAIN,
+                                Mistake.Site.of(ownerClass, parameter.name()),
+                                "the parameter %s.%s has the type %s, but its domain %s() contains %s"
+                                        .formatted(
+                                                ownerClass.getSimpleName(),
+                                                parameter.name(),
+                                                type.getSimpleName(),
+                                                findDomainMethod(parameter).orElseThrow().getName(),
+                                                value),
+                                "Change the type or the name of the parameter, or name another"
+                                        + " collection with @In(\"…\").")
+                        .asException();
+            }
+        }
+        return values;
     }
 
     /// If the parameter ranges over subsets, returns a parameter that ranges over their elements.
@@ -244,7 +275,7 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
     private Optional<Method> findDomainMethod(Parameter parameter) {
         return parameter.domainNames().stream()
                 .flatMap(this::boundsMethodsNamed)
-                .filter(method -> Iterable.class.isAssignableFrom(method.getReturnType()))
+                .filter(parameter::mayRangeOver)
                 .findFirst();
     }
 

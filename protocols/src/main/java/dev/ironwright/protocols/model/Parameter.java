@@ -1,8 +1,12 @@
 package dev.ironwright.protocols.model;
 
+import com.google.common.reflect.TypeToken;
+
+import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.In;
 
+import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -24,6 +28,20 @@ public record Parameter(String name, Type type, Optional<String> in) {
     /// Returns the candidate names of the domain, in lookup order.
     public List<String> domainNames() {
         return in.map(List::of).orElseGet(() -> withPlurals(name));
+    }
+
+    /// Returns true if a method of the bounds that has one of the [#domainNames] is the domain. A
+    /// clock reading ignores a collection of other values, such as the `nows` of a `@Now` number.
+    public boolean mayRangeOver(Method boundsMethod) {
+        if (!Iterable.class.isAssignableFrom(boundsMethod.getReturnType())) {
+            return false;
+        }
+        return type != Clock.class
+                || in.isPresent()
+                || TypeToken.of(boundsMethod.getGenericReturnType())
+                        .resolveType(Iterable.class.getTypeParameters()[0])
+                        .getRawType()
+                        .isAssignableFrom(Clock.class);
     }
 
     /// Returns the role that a host id ranges over, or empty for all hosts. [In] may name

@@ -65,7 +65,9 @@ public record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout, 
                     "Count the elements that qualify. An action may also range over the subsets of"
                             + " a list.");
         }
-        return named(parameter.domainNames()).orElseGet(() -> ofType(parameter, parameterClass));
+        return domainMethod(parameter)
+                .map(this::resultOf)
+                .orElseGet(() -> ofType(parameter, parameterClass));
     }
 
     /// Returns the instances of an action, whose shared component, if any, holds `sharedValue`.
@@ -98,7 +100,7 @@ public record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout, 
 
     /// The checker selects the instances whose accessor returns the host's reading.
     private SymbolicCollection readingsOf(ActionType type, Parameter parameter, Term tick) {
-        if (domainMethod(parameter.domainNames()).isPresent()
+        if (domainMethod(parameter).isPresent()
                 || evaluator.sources().mayChangeComponents(type.record())) {
             throw new UnsupportedConstructException(
                     "a Clock with a domain, a constructor or an accessor",
@@ -133,7 +135,7 @@ public record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout, 
                 || elementClass.isAssignableFrom(Set.class)) {
             return Optional.empty();
         }
-        var method = domainMethod(parameter.domainNames());
+        var method = domainMethod(parameter);
         if (method.isPresent() && listedClassOf(method.get()) != elementClass) {
             return Optional.empty();
         }
@@ -156,6 +158,13 @@ public record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout, 
     /// Returns the collection of the bounds that has the first of these names.
     Optional<SymbolicCollection> named(List<String> domainNames) {
         return domainMethod(domainNames).map(this::resultOf);
+    }
+
+    private Optional<Method> domainMethod(Parameter parameter) {
+        return parameter.domainNames().stream()
+                .flatMap(this::boundsMethodsNamed)
+                .filter(parameter::mayRangeOver)
+                .findFirst();
     }
 
     private Optional<Method> domainMethod(List<String> domainNames) {
