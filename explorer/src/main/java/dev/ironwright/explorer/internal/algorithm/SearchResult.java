@@ -18,7 +18,9 @@ import dev.ironwright.explorer.equivalence.SlowPath;
 import dev.ironwright.explorer.internal.trace.ExecutionEnd;
 import dev.ironwright.explorer.internal.trace.PathBuilder;
 import dev.ironwright.explorer.internal.trace.SimplestTraceFinder;
+import dev.ironwright.explorer.internal.trace.SymmetryPathBuilder;
 import dev.ironwright.explorer.internal.trace.TraceShrinker;
+import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.search.SearchFindings;
 import dev.ironwright.explorer.search.SearchTotals;
@@ -262,13 +264,52 @@ public final class SearchResult {
         if (failure.stateNumber() < 0 || hasHungStep()) {
             return new Verdict.Failed(failure.modelError(), Optional.empty());
         }
-        var trace =
-                tryReplay(() ->
-                        pathBuilder.toTrace(
-                                pathTo(failure.stateNumber(), failure.transitionIndex())));
+        var path = tryReplay(() -> pathTo(failure.stateNumber(), failure.transitionIndex()));
+        var error =
+                path.filter(_ -> pathBuilder instanceof SymmetryPathBuilder)
+                        .flatMap(it -> repeatAtEnd(it, failure.modelError()))
+                        .orElse(failure.modelError());
         return new Verdict.Failed(
-                failure.modelError(),
-                trace.filter(it -> errorOccurredIn(it.last(), failure.modelError().site())));
+                error,
+                path.map(pathBuilder::toTrace)
+                        .filter(it -> errorOccurredIn(it.last(), error.site())));
+    }
+
+    /// Provokes an exception of a claim or an action again, at the end of its path. The search
+    /// has met it in a permutation of that state, so its error names other hosts and values.
+    private Optional<Mistake> repeatAtEnd(PathBuilder.StatePath path, Mistake error) {
+        var before = path.secondToLastState();
+        var state = path.lastState();
+        var arrival = before == null ? Arrival.at(state) : Arrival.of(before, state);
+        List<Supplier<?>> evaluations =
+                switch (error.kind()) {
+                    case CLAIM_THREW ->
+                            List.of(
+                                    () -> claimMonitor.admits(arrival),
+                                    () -> claimMonitor.violation(arrival),
+                                    () ->
+                                            before != null
+                                                    && claimMonitor.watchesSteps()
+                                                    && claimMonitor.stepViolation(arrival)
+                                                            != Monitor.NONE,
+                                    () -> claimMonitor.goals(arrival),
+                                    () -> claimMonitor.isFinal(state));
+                    case STEP_THREW ->
+                            List.of(() ->
+                                    transitionTables.rowsOf(
+                                            state, new Row[transitionTables.rowsAtMost()]));
+                    default -> List.of();
+                };
+        for (var evaluation : evaluations) {
+            try {
+                var _ = evaluation.get();
+            } catch (MistakeException e) {
+                if (e.mistake().kind() == error.kind()) {
+                    return Optional.of(e.mistake());
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /// Returns true if the host state or shared state named in an error's location is part of

@@ -46,7 +46,7 @@ public class PathBuilder {
         }
 
         /// Returns the state before the last, or null if there is only one state.
-        int @org.jspecify.annotations.Nullable [] secondToLastState() {
+        public int @org.jspecify.annotations.Nullable [] secondToLastState() {
             return states.size() < 2 ? null : states.get(states.size() - 2);
         }
     }
