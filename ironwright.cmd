@@ -53,11 +53,12 @@ for %%o in (%JDK_JAVA_OPTIONS% %JAVA_TOOL_OPTIONS% %IRONWRIGHT_JAVA_OPTS%) do fo
 if exist "%cache%" set options=%options% "-XX:AOTCache=%cache%" -XX:AOTMode=auto
 
 rem Ironwright writes UTF-8; the console's code page is restored afterwards.
-for /f "tokens=2 delims=:." %%p in ('chcp') do set "page=%%p"
-chcp 65001 >nul 2>&1
+rem Without its own input, chcp would consume the input that is piped to this script.
+for /f "tokens=2 delims=:." %%p in ('chcp ^<nul') do set "page=%%p"
+chcp 65001 <nul >nul 2>&1
 "%java%" "@%settings%\java.options" %options% %installed% %IRONWRIGHT_JAVA_OPTS% -jar "%app%\ironwright.jar" %*
 set "code=%ERRORLEVEL%"
-chcp %page% >nul 2>&1
+chcp %page% <nul >nul 2>&1
 if defined untrained call :train
 exit /b %code%
 
