@@ -9,18 +9,25 @@ import com.microsoft.z3.FuncDecl;
 import com.microsoft.z3.Global;
 import com.microsoft.z3.IntNum;
 import com.microsoft.z3.Model;
+import com.microsoft.z3.Native;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
 import com.microsoft.z3.Z3Exception;
+import com.sun.management.OperatingSystemMXBean;
 
+import dev.ironwright.protocols.internal.OperatingSystem;
 import dev.ironwright.prover.logic.Interpretation;
 import dev.ironwright.prover.logic.SmtLib;
 
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -29,6 +36,14 @@ import java.util.function.Function;
 final class Z3 {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final int STRUCTURAL_CASE_SPLIT = 3;
+
+    /// The system property that limits the memory of all running queries together, in MiB.
+    static final String MEMORY_PROPERTY = "ironwright.proof.megabytes";
+
+    private static final long DEFAULT_MEMORY_MEGABYTES =
+            (ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize()
+                            / 2)
+                    >> 20;
 
     /// The settings of one query.
     ///
@@ -51,6 +66,12 @@ final class Z3 {
         }
     }
 
+    static {
+        if (OperatingSystem.isWindows()) {
+            StaleLibraries.deleteIn(Path.of(System.getProperty("java.io.tmpdir")), Instant.now());
+        }
+    }
+
     private Z3() {}
 
     /// Loads the native library.
@@ -61,7 +82,7 @@ final class Z3 {
     }
 
     /// Checks whether the assertions of a script are satisfiable. The answer is reproducible,
-    /// unless the call is interrupted.
+    /// unless the call is interrupted or reaches the limit on memory.
     ///
     /// @param shouldStop is polled on another thread, to interrupt the call
     static Answer check(String script, Options options, BooleanSupplier shouldStop) {
@@ -151,6 +172,16 @@ final class Z3 {
             Options options,
             BooleanSupplier shouldStop,
             BiFunction<Context, Solver, Optional<T>> task) {
+        long maxMegabytes = Long.getLong(MEMORY_PROPERTY, DEFAULT_MEMORY_MEGABYTES);
+        var isOutOfMemory = new AtomicBoolean();
+        // Z3's own limit makes allocations fail, from which it does not always recover.
+        BooleanSupplier mustStop =
+                () -> {
+                    if (Native.getEstimatedAllocSize() >> 20 >= maxMegabytes) {
+                        isOutOfMemory.set(true);
+                    }
+                    return isOutOfMemory.get() || shouldStop.getAsBoolean();
+                };
         try (var context = new Context()) {
             var solver = context.mkSimpleSolver();
             var parameters = context.mkParams();
@@ -169,7 +200,7 @@ final class Z3 {
             parameters.add("ctrl_c", false);
             solver.setParameters(parameters);
             solver.fromString(script);
-            var interrupter = Thread.ofVirtual().start(() -> interruptWhen(shouldStop, context));
+            var interrupter = Thread.ofVirtual().start(() -> interruptWhen(mustStop, context));
             try {
                 return task.apply(context, solver);
             } finally {
@@ -178,7 +209,7 @@ final class Z3 {
                 Uninterruptibles.joinUninterruptibly(interrupter);
             }
         } catch (Z3Exception e) {
-            if (shouldStop.getAsBoolean()) {
+            if (isOutOfMemory.get() || shouldStop.getAsBoolean()) {
                 return Optional.empty();
             }
             throw new IllegalStateException("Z3 rejected a query: " + e.getMessage(), e);

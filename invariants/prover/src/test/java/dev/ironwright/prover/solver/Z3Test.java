@@ -87,4 +87,18 @@ class Z3Test {
                 Answer.SAT,
                 Z3.check("(declare-const p Bool)(assert p)", new Z3.Options(50_000), () -> false));
     }
+
+    /// Without the limit, the first query would run until it reaches the limit on work.
+    @Test
+    void queryThatExhaustsTheMemoryIsUndecided() {
+        Z3.load();
+        var options = new Z3.Options(200_000_000);
+        System.setProperty(Z3.MEMORY_PROPERTY, "1");
+        try {
+            assertEquals(Answer.UNKNOWN, Z3.check(pigeonholeScript(30), options, () -> false));
+        } finally {
+            System.clearProperty(Z3.MEMORY_PROPERTY);
+        }
+        assertEquals(Answer.UNSAT, Z3.check(pigeonholeScript(4), options, () -> false));
+    }
 }
