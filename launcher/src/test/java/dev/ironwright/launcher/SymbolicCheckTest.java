@@ -69,6 +69,17 @@ class SymbolicCheckTest {
     }
 
     @Test
+    void hostSetsRejectASearchWithoutOptimizations() {
+        var run = Run.of("check", "lock", "--search", "host-sets", "--no-optimizations");
+
+        assertEquals(151, run.exit());
+        assertTrue(
+                run.unwrappedErr()
+                        .contains("--no-optimizations cannot be combined with --search host-sets"),
+                run.err());
+    }
+
+    @Test
     void hostSetsRejectPartialOrderReduction() {
         var run = Run.of("check", "lock", "--search", "host-sets", "--por", "on");
 
@@ -218,6 +229,8 @@ class SymbolicCheckTest {
             for (var run : List.of(check, estimate)) {
                 assertTrue(run.out().contains("Try --search symbolic."), run.out());
             }
+            var advice = check.out().replaceAll("\\s+", " ");
+            assertTrue(advice.contains("Also try --search host-sets"), advice);
         } finally {
             System.clearProperty(SymbolicTrial.STATE_BUDGET_PROPERTY);
         }

@@ -304,7 +304,7 @@ public record CheckDocument(LivenessReport checkResult, Loaded model, boolean st
                                                         Advice.USE_ESTIMATE.text()))));
         checkResult
                 .symbolicTrial()
-                .map(AdviceText::recommendSymbolicSearch)
+                .map(it -> AdviceText.recommendSearchOfSets(it, report.plan()))
                 .ifPresent(out::addText);
         ReachedActionResults.slowPathsOf(report).forEach(it -> out.addText(describe(it)));
         var undecidedClaims = new ArrayList<>(checkResult.undecidedClaimNames());

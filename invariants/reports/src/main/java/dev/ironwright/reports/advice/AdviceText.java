@@ -1,5 +1,7 @@
 package dev.ironwright.reports.advice;
 
+import dev.ironwright.explorer.Order;
+import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.estimate.SymbolicTrial;
 import dev.ironwright.protocols.internal.Shell;
 import dev.ironwright.reports.TextFormat;
@@ -43,6 +45,17 @@ public final class AdviceText {
                                         + TextFormat.formatCount(
                                                 searchCounts.symbolic().orElseThrow().nodes(),
                                                 "diagram node"));
+    }
+
+    /// Recommends symbolic search after a check, and also host sets if the check's options allow
+    /// them but kept it from trying them.
+    public static String recommendSearchOfSets(SymbolicTrial trial, Plan plan) {
+        boolean hasSkippedHostSets =
+                plan.order() == Order.BREADTH_FIRST && plan.allowsSets() && !plan.selectsSets();
+        return recommendSymbolicSearch(trial)
+                + (hasSkippedHostSets
+                        ? " Also try --search host-sets, which these options do not select."
+                        : "");
     }
 
     /// Formats a factor with one decimal below 10, as an integer below 1,000, and with two

@@ -251,6 +251,13 @@ public final class SearchOptions {
                     "--por on cannot be combined with --search host-sets",
                     "Remove one of the two options.");
         }
+        if (hasOption(NO_OPTIMIZATIONS_OPTION)) {
+            throw OptionException.conflictingOption(
+                    NO_OPTIMIZATIONS_OPTION,
+                    "requires a search of single states",
+                    NO_OPTIMIZATIONS_OPTION + " cannot be combined with --search host-sets",
+                    "Remove one of the two options.");
+        }
     }
 
     private Plan withoutOptimizations(Plan plan) {
