@@ -38,10 +38,13 @@ record ClaimSelection(
     static final String NOT_REQUESTED = "not requested";
     private static final String GOAL = "a reachability goal";
     private static final String LIVENESS = "a liveness claim";
+    private static final String OTHER_BOUNDS =
+            "a liveness claim that needs other bounds than the safety claims, so prove it alone";
     private static final String TIME_BOUND = "a time bound";
 
     /// The reasons for which a claim is not attempted.
-    static final Set<String> OMISSION_REASONS = Set.of(NOT_REQUESTED, GOAL, LIVENESS, TIME_BOUND);
+    static final Set<String> OMISSION_REASONS =
+            Set.of(NOT_REQUESTED, GOAL, LIVENESS, OTHER_BOUNDS, TIME_BOUND);
 
     /// Adds the claims marked [ProofOnly], except those that are nested in another protocol.
     static Model withProofOnlyClaims(Model model, SourceIndex sources) {
@@ -121,7 +124,8 @@ record ClaimSelection(
                                 && !lemmas.contains(claim)
                                 && !claim.is(Constraint.class)
                                 && !claim.is(Final.class))
-                .forEach(claim -> omittedClaims.put(claim.name(), reasonToOmit(claim)));
+                .forEach(claim ->
+                        omittedClaims.put(claim.name(), reasonToOmit(claim, request, plans)));
         return new ClaimSelection(
                 requested,
                 Values.filter(requiredClaims, safetyClaims::contains),
@@ -192,9 +196,14 @@ record ClaimSelection(
         return Values.concat(requiredClaims, livenessClaims);
     }
 
-    private static String reasonToOmit(ClaimType claim) {
+    private static String reasonToOmit(ClaimType claim, ProofRequest request, ProofPlans plans) {
         if (SymbolicClaim.isSafetyClaim(claim)) {
             return NOT_REQUESTED;
+        }
+        if (claim.is(Temporal.class)
+                && request.includesLiveness()
+                && plans.isLivenessTheorem(claim)) {
+            return OTHER_BOUNDS;
         }
         if (claim.is(Timed.class)) {
             return TIME_BOUND;

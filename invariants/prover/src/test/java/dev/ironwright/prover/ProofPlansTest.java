@@ -86,7 +86,10 @@ class ProofPlansTest {
         var error = assertThrows(IllegalArgumentException.class, () -> prove(source, both));
 
         assertProved(report);
-        assertEquals("a liveness claim", report.omittedClaims().get("Alone"));
+        assertEquals(
+                "a liveness claim that needs other bounds than the safety claims, so prove it"
+                        + " alone",
+                report.omittedClaims().get("Alone"));
         assertTrue(error.toString().contains("which fix nodes to another value"), error::toString);
     }
 

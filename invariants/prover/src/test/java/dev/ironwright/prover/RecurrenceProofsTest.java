@@ -9,6 +9,7 @@ import static dev.ironwright.prover.TestModels.withMembers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Tag;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// Tests lemmas that hold again and again, and breaks each side condition of their rules.
@@ -128,6 +130,22 @@ class RecurrenceProofsTest {
         refuted("no fair loss", "may lose every copy", HEARD)
                 .with(".fairLoss()", "")
                 .assertCaught();
+    }
+
+    @Tag("integration")
+    @Test
+    void assumedLimitOnCopiesIsRejectedUnlessTheBoundsDisableIt() {
+        var source =
+                edited(HEARD, "record Few(Inbox<", "@When(\"bounded\") record Few(PacketCopies<");
+        source = edited(source, "int size)", "int size, @Default(\"true\") boolean bounded)");
+        source = edited(source, ".fairLoss()", ".fairLoss().assume(\"few copies\", Few.class)");
+
+        var outcome = TestModels.prove(source, SOLVER_ONLY).outcome();
+        var unbounded = SOLVER_ONLY.withFixedBounds(Map.of("bounded", "false"));
+
+        assertInstanceOf(ProofOutcome.Unsupported.class, outcome);
+        assertTrue(outcome.toString().contains("Do not pass it to assume"), outcome::toString);
+        assertTrue(argumentOf(source, unbounded).fairness().contains("fair loss"));
     }
 
     static Stream<String> claimsWithoutFairLoss() {

@@ -9,6 +9,7 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.StepConstraint;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Component;
 import dev.ironwright.protocols.model.Records;
 import dev.ironwright.prover.library.ModellingMethods;
 import dev.ironwright.prover.logic.Term;
@@ -19,6 +20,7 @@ import dev.ironwright.prover.system.SymbolicStep;
 import dev.ironwright.prover.system.TransitionSystem;
 import dev.ironwright.prover.value.Failures;
 import dev.ironwright.prover.value.Settings;
+import dev.ironwright.prover.value.UnsupportedConstructException;
 import dev.ironwright.prover.value.Value;
 import dev.ironwright.prover.value.Value.Marker;
 
@@ -52,6 +54,10 @@ record AssumedConstraints(TransitionSystem system, List<Class<?>> types) {
     Term allow(SymbolicState state, SymbolicStep step) {
         var conditions = new ArrayList<Term>();
         for (var type : types) {
+            var isEnabled = system.domains().enables(type);
+            if (isEnabled.isFalse()) {
+                continue;
+            }
             Supplier<Term> holds =
                     () ->
                             StepConstraint.class.isAssignableFrom(type)
@@ -61,7 +67,7 @@ record AssumedConstraints(TransitionSystem system, List<Class<?>> types) {
                     system.evaluator()
                             .sources()
                             .locatedAt(type, () -> Failures.holdsWithoutFailure(holds));
-            conditions.add(Terms.implies(system.domains().enables(type), isKept));
+            conditions.add(Terms.implies(isEnabled, isKept));
         }
         return Terms.and(conditions);
     }
@@ -72,6 +78,13 @@ record AssumedConstraints(TransitionSystem system, List<Class<?>> types) {
     }
 
     private Term holdsIn(ClaimType constraint, SymbolicState state) {
+        if (constraint.components().stream().anyMatch(Component.AllCopies.class::isInstance)) {
+            throw new UnsupportedConstructException(
+                    "an assumed constraint with a PacketCopies component",
+                    "Do not pass it to assume, because a proof ignores a plain Constraint. To keep"
+                            + " it for checks, mark it @When a bound is true, and fix that bound"
+                            + " to false in the proof.");
+        }
         var ranges =
                 Values.map(
                         constraint.components(),
