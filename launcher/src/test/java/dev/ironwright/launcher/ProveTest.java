@@ -325,4 +325,39 @@ class ProveTest {
         assertEquals(150, run.exit(), run::toString);
         assertTrue(run.err().contains("Turnstile.java:9:"), run::err);
     }
+
+    @Test
+    void emissionWithoutQueriesIsExplained() throws IOException {
+        var queries = folder.resolve("queries");
+        var violated = TURNSTILE.replace("visitors <= 3", "visitors <= 1");
+
+        var run = prove(violated, "--emit", queries.toString());
+
+        assertEquals(16, run.exit(), run::toString);
+        assertTrue(
+                run.unwrappedErr().contains("because a search found the violation before"),
+                run::toString);
+        try (var files = Files.list(queries)) {
+            assertEquals(List.of(queries.resolve("index.json")), files.toList());
+        }
+    }
+
+    @Tag("integration")
+    @Test
+    void wrapAroundThatTheHintForAnOverflowSuggestsCanBeProved() throws IOException {
+        var hashing =
+                TURNSTILE
+                        .replace("self.visitors >= bounds.limit", "bounds.limit == 0")
+                        .replace("visitors <= 3", "visitors <= Integer.MAX_VALUE")
+                        .replace(
+                                "return to(new Gate(self.visitors + 1));",
+                                "int a = self.visitors, b = 7; return to(new Gate(a * 31 + b));");
+        var remedy = "Math.floorMod(a * 31L + b, 65536)";
+
+        var overflow = prove(hashing, "--no-lemma-search");
+        var repaired = prove(hashing.replace("a * 31 + b", remedy), "--no-lemma-search");
+
+        assertTrue(overflow.out().replaceAll("\\s+", " ").contains(remedy), overflow::toString);
+        assertTrue(repaired.verdict().startsWith("Proved"), repaired::toString);
+    }
 }

@@ -9,8 +9,8 @@ public final class UsualCause {
 
     private static final String OVERFLOW_ADVICE =
             "A number overflowed its type. Limit it with a guard or a Constraint, or"
-                    + " use long. If wrap-around is intended, as in a hash, mask the result: (a"
-                    + " * 31 + b) & 0xffff.";
+                    + " use long. If wrap-around is intended, as in a hash, compute in long"
+                    + " and take a remainder: Math.floorMod(a * 31L + b, 65536).";
 
     private static final String ASSERTION_ADVICE =
             "An assert statement of the model failed. Correct the protocol or the assertion.";

@@ -231,6 +231,6 @@ record Operators(SourceIndex sources) {
     private static UnsupportedConstructException unsupported(ExpressionTree expression) {
         return new UnsupportedConstructException(
                 "the bit operation \"" + Expressions.kindName(expression) + "\"",
-                "Use booleans, a Set, or arithmetic.");
+                "Use booleans, a Set, or arithmetic, such as Math.floorMod(x, 256) for x & 0xff.");
     }
 }
