@@ -228,7 +228,9 @@ class ProveTest {
         var ownFile = Files.writeString(queries.resolve("0001-mine.smt2"), "(check-sat)");
         assertEquals(0, prove(TURNSTILE, "--keep-maximum limit --emit", queries.toString()).exit());
         var renamed = TURNSTILE.replace("WithinCapacity", "NotCrowded");
-        assertEquals(0, prove(renamed, "--keep-maximum limit --emit", queries.toString()).exit());
+        var second = prove(renamed, "--keep-maximum limit --emit", queries.toString());
+        assertEquals(0, second.exit());
+        assertFalse(second.unwrappedErr().contains("No queries"), second::toString);
         var texts = new StringBuilder();
         try (var files = Files.newDirectoryStream(queries)) {
             for (var file : files) {

@@ -187,11 +187,28 @@ public final class ProveCommand implements Command {
         }
         console.out().flush();
         savingNote.ifPresent(console::printErr);
+        request.emitDirectory().ifPresent(it -> explainMissingQueries(it, document, console));
         var exitCode = exitCode(document, expectedVerdict, console);
         if (pageFile.isPresent() && exitCode != ExitCode.INTERRUPTED) {
             pageFile.get().write(model, request, document, console);
         }
         return exitCode;
+    }
+
+    private static void explainMissingQueries(
+            Path directory, ProofDocument document, Console console) {
+        var report = document.proofReport();
+        if (report.statistics().solverCallCount() > 0) {
+            return;
+        }
+        var reason =
+                report.outcome() instanceof ProofOutcome.Violated
+                        ? "a search found the violation before the solver was called"
+                        : "the proof ended without a call of the solver";
+        console.printErr(
+                LineWrapper.wrap(
+                        "No queries were written to %s, because %s.".formatted(directory, reason),
+                        "  "));
     }
 
     private static void rejectInferredLiveness(ParsedOptions options, ProofAttempt attempt) {
