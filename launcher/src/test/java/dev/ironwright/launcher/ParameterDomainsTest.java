@@ -31,14 +31,15 @@ class ParameterDomainsTest {
                 record NotNegative(At<Host> host) implements Invariant {
                     public boolean holds() { return host.state().tick >= 0; }
                 }
-                %s
+                MEMBERS
             }
             """;
 
     @TempDir private Path folder;
 
     private Run run(String command, String members) throws IOException {
-        var model = Files.writeString(folder.resolve("Timer.java"), MODEL.formatted(members));
+        var model =
+                Files.writeString(folder.resolve("Timer.java"), MODEL.replace("MEMBERS", members));
         return Run.of(command, model.toString());
     }
 

@@ -32,7 +32,7 @@ class SymmetricErrorsTest {
                         return self.n == 2 ? skip("is done") : to(new Host(self.n + 1));
                     }
                 }
-                %s
+                MEMBERS
             }
             """;
 
@@ -52,7 +52,9 @@ class SymmetricErrorsTest {
             })
     void errorNamesTheHostThatTheTraceChanges(String member, @TempDir Path folder)
             throws IOException {
-        var model = Files.writeString(folder.resolve("Counters.java"), MODEL.formatted(member));
+        var model =
+                Files.writeString(
+                        folder.resolve("Counters.java"), MODEL.replace("MEMBERS", member));
 
         var run = Run.of("check", model.toString(), "--symmetry", "on");
 

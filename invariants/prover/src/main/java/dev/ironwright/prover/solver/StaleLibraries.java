@@ -24,6 +24,11 @@ final class StaleLibraries {
 
     private StaleLibraries() {}
 
+    /// Cleans the temporary folder of this process.
+    static void delete() {
+        deleteIn(Path.of(System.getProperty("java.io.tmpdir")), Instant.now());
+    }
+
     /// Deletes the loader's old folders that contain nothing but Z3's libraries, where possible.
     static void deleteIn(Path temporaryFolder, Instant now) {
         try {

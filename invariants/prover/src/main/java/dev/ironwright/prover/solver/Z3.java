@@ -20,9 +20,7 @@ import dev.ironwright.prover.logic.Interpretation;
 import dev.ironwright.prover.logic.SmtLib;
 
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -68,7 +66,7 @@ final class Z3 {
 
     static {
         if (OperatingSystem.isWindows()) {
-            StaleLibraries.deleteIn(Path.of(System.getProperty("java.io.tmpdir")), Instant.now());
+            StaleLibraries.delete();
         }
     }
 
