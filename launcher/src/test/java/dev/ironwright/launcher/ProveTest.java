@@ -349,11 +349,11 @@ class ProveTest {
     void wrapAroundThatTheHintForAnOverflowSuggestsCanBeProved() throws IOException {
         var hashing =
                 TURNSTILE
-                        .replace("self.visitors >= bounds.limit", "bounds.limit == 0")
-                        .replace("visitors <= 3", "visitors <= Integer.MAX_VALUE")
+                        .replace("visitors <= 3", "visitors < 65536")
                         .replace(
                                 "return to(new Gate(self.visitors + 1));",
-                                "int a = self.visitors, b = 7; return to(new Gate(a * 31 + b));");
+                                "int a = 99_999_999, b = self.visitors; return to(new Gate(a * 31 +"
+                                        + " b));");
         var remedy = "Math.floorMod(a * 31L + b, 65536)";
 
         var overflow = prove(hashing, "--no-lemma-search");
