@@ -7,10 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.ironwright.launcher.PriceMachines.Cents;
+import dev.ironwright.launcher.PriceMachines.Dated;
+import dev.ironwright.launcher.PriceMachines.Dollars;
+import dev.ironwright.launcher.PriceMachines.Faulty;
+import dev.ironwright.launcher.PriceMachines.Tagged;
 import dev.ironwright.runtime.RunningServer;
 import dev.ironwright.runtime.internal.machine.MachineBinding;
 import dev.ironwright.runtime.internal.session.ClientIndexes;
-import dev.ironwright.runtime.service.StateVersion;
 import dev.ironwright.runtime.service.TypedMachine;
 
 import org.junit.jupiter.api.Tag;
@@ -22,74 +26,13 @@ import org.pcollections.TreePSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicLong;
 
 /// Upgrades a typed service, rolls it back, and inspects it as an operator would.
 @Tag("integration")
 class ServiceUpgradeTest {
-
-    public record Dollars(long price) implements TypedMachine<Dollars, Long, Long> {
-        @Override
-        public Applied<Dollars, Long> apply(Long rise) {
-            return new Applied<>(new Dollars(Math.addExact(price, rise)), price + rise);
-        }
-    }
-
-    @StateVersion(2)
-    public record Cents(long price) implements TypedMachine<Cents, Long, Long> {
-        @Override
-        public Applied<Cents, Long> apply(Long rise) {
-            return new Applied<>(new Cents(price + rise), price + rise);
-        }
-
-        @Override
-        public String migrate(String saved, int storedVersion) {
-            return saved.replace("}", "00}");
-        }
-    }
-
-    public record Tagged(long price, TreePSet<String> tags)
-            implements TypedMachine<Tagged, Long, Long> {
-        @Override
-        public Applied<Tagged, Long> apply(Long rise) {
-            return new Applied<>(new Tagged(price + rise, tags), price + rise);
-        }
-    }
-
-    public record Dated(long price, long since) implements TypedMachine<Dated, Long, Long> {
-        @Override
-        public Applied<Dated, Long> apply(Long rise) {
-            return new Applied<>(new Dated(price + rise, since), price + rise);
-        }
-
-        @Override
-        public String migrate(String saved) {
-            return saved.contains("since")
-                    ? saved
-                    : saved.replace("}", ",\"since\":" + System.nanoTime() + "}");
-        }
-    }
-
-    /// A dependence on the process that the start of a server does not recognize.
-    private static final class Tickets {
-        static final AtomicLong LAST = new AtomicLong();
-    }
-
-    /// Stores a value of its own for the command 1, and cannot be saved after the command 2.
-    public record Faulty(TreePMap<Long, Long> values) implements TypedMachine<Faulty, Long, Long> {
-        @Override
-        public Applied<Faulty, Long> apply(Long command) {
-            var map = command == 2 ? TreePMap.<Long, Long>empty(Comparator.reverseOrder()) : values;
-            return new Applied<>(
-                    new Faulty(
-                            map.plus(command, command == 1 ? Tickets.LAST.incrementAndGet() : 0)),
-                    0L);
-        }
-    }
 
     private static final Dollars DOLLARS = new Dollars(0);
     private static final Cents CENTS = new Cents(0);
