@@ -15,6 +15,10 @@ import java.lang.annotation.Target;
 ///   replacement, or empty if none is safe. The survivors' states are from one moment, after which
 ///   they receive nothing that the lost server sent. Without this method, no member can be
 ///   replaced, and a backup needs all servers.
+/// - `Optional<S> resize(S initial, Map<HostId, S> servers, Local at)`, optionally: the state in
+///   which a server of a new cluster of another size starts, or empty if none is safe. The states
+///   of all old servers are from one moment, and the packets in flight are lost. The results must
+///   include every acknowledged request. No action may call it
 /// - `Set<HostId> members(S state)`, only if the requests `add INDEX` and `remove INDEX` change the
 ///   voting members and return `done`
 /// - `long term(S state)`, optionally: the term, view or ballot, which an embedded node reports

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /// Administrative connections to the reachable servers of a cluster.
 final class AdminClient implements AutoCloseable {
@@ -44,22 +45,21 @@ final class AdminClient implements AutoCloseable {
         }
     }
 
-    private void fetchStatuses() throws InterruptedException {
+    void fetchStatuses() throws InterruptedException {
         statusByServer.clear();
         var request = AdminConnection.newRequest(AdminService.OP_STATUS).finish();
-        connections.values().forEach(connection -> connection.send(request));
-        for (var connectionEntry : connections.entrySet()) {
+        for (var response : askSurvivors(request).entrySet()) {
             try {
-                statusByServer.put(
-                        connectionEntry.getKey(),
-                        parseStatus(connectionEntry.getValue().receive()));
+                statusByServer.put(response.getKey(), parseStatus(response.getValue()));
             } catch (IOException e) {
-                errorsByUnreachableServer.put(
-                        connectionEntry.getKey(), String.valueOf(e.getMessage()));
-                connectionEntry.getValue().close();
+                drop(response.getKey(), e);
             }
         }
-        connections.keySet().removeAll(errorsByUnreachableServer.keySet());
+    }
+
+    private void drop(HostName server, IOException cause) {
+        errorsByUnreachableServer.put(server, String.valueOf(cause.getMessage()));
+        Objects.requireNonNull(connections.remove(server)).close();
     }
 
     private static JsonObject parseStatus(byte[] response) throws IOException {
@@ -101,6 +101,20 @@ final class AdminClient implements AutoCloseable {
         var responses = new LinkedHashMap<HostName, byte[]>();
         for (var entry : asked.entrySet()) {
             responses.put(entry.getKey(), entry.getValue().receive());
+        }
+        return responses;
+    }
+
+    /// Like [#ask] for all reachable servers, but a server that fails becomes unreachable.
+    Map<HostName, byte[]> askSurvivors(byte[] request) throws InterruptedException {
+        connections.values().forEach(connection -> connection.send(request));
+        var responses = new LinkedHashMap<HostName, byte[]>();
+        for (var entry : new LinkedHashMap<>(connections).entrySet()) {
+            try {
+                responses.put(entry.getKey(), entry.getValue().receive());
+            } catch (IOException e) {
+                drop(entry.getKey(), e);
+            }
         }
         return responses;
     }

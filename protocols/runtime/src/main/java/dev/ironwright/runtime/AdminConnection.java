@@ -73,9 +73,14 @@ final class AdminConnection implements Connection.EventHandler, AutoCloseable {
     }
 
     byte[] receive() throws IOException, InterruptedException {
-        var response = responses.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        return receive(timeout);
+    }
+
+    byte[] receive(Duration patience) throws IOException, InterruptedException {
+        var response = responses.poll(patience.toMillis(), TimeUnit.MILLISECONDS);
         if (response == null) {
-            throw new IOException("%s: no response in %s ms".formatted(server, timeout.toMillis()));
+            throw new IOException(
+                    "%s: no response in %s ms".formatted(server, patience.toMillis()));
         }
         var in = new ByteReader(ByteBuffer.wrap(response));
         if (in.readUnsignedByte() != AdminService.RESPONSE_OK) {

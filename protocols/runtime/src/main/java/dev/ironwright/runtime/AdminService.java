@@ -22,8 +22,10 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -61,6 +63,23 @@ final class AdminService {
     /// Makes a server that has no data serve without the peers that it has not met.
     static final int OP_CREATE_CLUSTER = 7;
 
+    /// Offers a request of the operator; see [ReconfigurationService#submit]. Arguments: its number
+    /// and its bytes.
+    static final int OP_SUBMIT = 8;
+
+    /// Returns the encoded successor, or nothing if this server has no durable seal.
+    static final int OP_SUCCESSOR = 9;
+
+    /// Captures the state for a server of the successor, which [#OP_READ_IMAGE] returns.
+    /// Arguments: 1 for a rehearsal, that server, and all servers of its cluster.
+    static final int OP_BEQUEATH = 10;
+
+    /// Makes a server of a successor try to fetch and read its predecessor's state.
+    static final int OP_REHEARSE_MOVE = 11;
+
+    /// Tries the migration to the next machine.
+    static final int OP_REHEARSE_UPGRADE = 12;
+
     static final int RESPONSE_OK = 0;
     static final int RESPONSE_FAILED = 1;
 
@@ -76,6 +95,7 @@ final class AdminService {
     private final HostLoop hostLoop;
     private final ServerStatus status;
     private final Administrators administrators;
+    private final ReconfigurationService reconfiguration;
     private final ServerEventLogger events;
     private final Consumer<String> log;
     private final Map<Connection, CompletableFuture<byte[]>> imagesByConnection = new HashMap<>();
@@ -98,13 +118,14 @@ final class AdminService {
     AdminService(
             ClusterConfiguration configuration,
             TcpTransport transport,
-            HostLoop hostLoop,
+            ReconfigurationService reconfiguration,
             ServerStatus status,
             Counters counters,
             Consumer<String> log) {
         this.configuration = configuration;
         this.transport = transport;
-        this.hostLoop = hostLoop;
+        this.reconfiguration = reconfiguration;
+        hostLoop = reconfiguration.loop();
         this.status = status;
         this.log = log;
         administrators = new Administrators(hostLoop.durableHost().setup(), configuration);
@@ -118,6 +139,7 @@ final class AdminService {
         pausingConnection = null;
         long delayMillis = hostLoop.turn(nowMillis);
         samplesByConnection.values().forEach(StateSamples::sample);
+        hostLoop.successor().ifPresent(transport::redirectClients);
         if (nowMillis != lastObservedMillis) {
             lastObservedMillis = nowMillis;
             status.healthMonitor().sendDueProbes();
@@ -179,16 +201,18 @@ final class AdminService {
 
     private static byte[] encodeResponse(byte[] result, @Nullable Throwable failure) {
         var out = new ByteWriter(64).put(failure == null ? RESPONSE_OK : RESPONSE_FAILED);
-        return out.putBytes(
-                        failure == null
-                                ? result
-                                : String.valueOf(failure.getMessage()).getBytes(UTF_8))
-                .finish();
+        return out.putBytes(failure == null ? result : messageOf(failure).getBytes(UTF_8)).finish();
+    }
+
+    private static String messageOf(Throwable failure) {
+        var cause = failure instanceof CompletionException ? failure.getCause() : null;
+        return String.valueOf(Objects.requireNonNullElse(cause, failure).getMessage());
     }
 
     private CompletableFuture<byte[]> executeRequest(Connection connection, ByteReader in)
             throws IOException {
-        switch (in.readUnsignedByte()) {
+        int operation = in.readUnsignedByte();
+        switch (operation) {
             case OP_STATUS -> {
                 return CompletableFuture.completedFuture(
                         new Gson().toJson(status.currentStatus()).getBytes(UTF_8));
@@ -202,6 +226,18 @@ final class AdminService {
             case OP_STATE_DIGEST -> {
                 return stateDigest(connection, in.readLong());
             }
+            case OP_SUCCESSOR -> {
+                return CompletableFuture.completedFuture(reconfiguration.successor());
+            }
+            case OP_SUBMIT, OP_BEQUEATH, OP_REHEARSE_MOVE, OP_REHEARSE_UPGRADE -> {
+                if (operation == OP_BEQUEATH && !administrators.include(connection)) {
+                    throw new IOException(
+                            "the new server may not read the state; add its name to"
+                                    + " tls.administrators on the old servers, and restart them");
+                }
+                requireAdministrator(connection);
+                return reconfigure(connection, operation, in);
+            }
             case OP_CREATE_CLUSTER -> createCluster(connection);
             case OP_PAUSE -> pauseHost(connection, in);
             case OP_CAPTURE -> captureState(connection, in);
@@ -210,6 +246,19 @@ final class AdminService {
                             "unknown operation. Use the servers' version of Ironwright.");
         }
         return CompletableFuture.completedFuture(new byte[0]);
+    }
+
+    private CompletableFuture<byte[]> reconfigure(
+            Connection connection, int operation, ByteReader in) throws IOException {
+        return switch (operation) {
+            case OP_SUBMIT -> reconfiguration.submit(in);
+            case OP_REHEARSE_MOVE -> reconfiguration.rehearseMove();
+            case OP_REHEARSE_UPGRADE -> reconfiguration.rehearseUpgrade();
+            default -> {
+                imagesByConnection.put(connection, reconfiguration.bequeath(in));
+                yield CompletableFuture.completedFuture(new byte[0]);
+            }
+        };
     }
 
     private byte[] sampledIndexes(Connection connection) throws IOException {
@@ -247,6 +296,10 @@ final class AdminService {
 
     private void createCluster(Connection connection) throws IOException {
         requireAdministrator(connection);
+        if (hostLoop.formation().awaitsPredecessor()) {
+            throw new IOException(
+                    "it waits for a move. Run move with the predecessor's configuration.");
+        }
         if (hostLoop.formation().isWaiting()) {
             hostLoop.formation().join();
             hostLoop.whenDurable(

@@ -30,6 +30,13 @@ public interface ClientSession {
     /// Takes over routing hints from a session whose request timed out.
     default void replace(ClientSession abandonedSession) {}
 
+    /// Continues with the servers to which the service has moved, and returns the messages that
+    /// repeat the pending request.
+    /// For internal use; this member is not public API.
+    default List<Host.Sent> moveTo(List<HostName> servers) {
+        throw new UnsupportedOperationException("this protocol's servers cannot move");
+    }
+
     /// Suggests the server for the first request.
     default void prefer(HostName server) {}
 

@@ -4,17 +4,16 @@ import dev.ironwright.runtime.disk.DirectoryInstaller;
 import dev.ironwright.runtime.disk.DiskJournal;
 import dev.ironwright.runtime.disk.FolderDisk;
 import dev.ironwright.runtime.internal.host.ClockGuard;
+import dev.ironwright.runtime.internal.host.CodeDigest;
 import dev.ironwright.runtime.internal.host.DurableHost;
 import dev.ironwright.runtime.internal.host.HostSnapshot;
+import dev.ironwright.runtime.internal.host.MachineMonitor;
 import dev.ironwright.runtime.internal.host.Rebuilding;
 import dev.ironwright.runtime.internal.host.Restoration;
-import dev.ironwright.runtime.internal.host.Snapshots;
-import dev.ironwright.runtime.internal.host.StoredClock;
 import dev.ironwright.runtime.internal.host.UpgradeBaseline;
 import dev.ironwright.runtime.internal.host.UpgradeCheck;
 import dev.ironwright.runtime.internal.io.LargeStack;
 import dev.ironwright.runtime.internal.schema.IdentityKeys;
-import dev.ironwright.runtime.internal.session.SessionHost;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -146,6 +145,10 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
         requireEmptyDirectories(servers);
         var images = new ArrayList<>(BackupFile.read(file));
         images.replaceAll(image -> image.withProperty("cluster", configuration.name()));
+        if (images.size() != configuration.servers().size()
+                && images.getFirst().property("protocol").equals(hostCode.protocol())) {
+            images = new ArrayList<>(new Resizing(hostCode, configuration).resize(images));
+        }
         checkCompatible(configuration.servers().getFirst(), images.getFirst());
         requireAllCanStart(images);
         markRestored(images, servers.size() == images.size(), wait);
@@ -333,7 +336,7 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
         var survivorViews = new LinkedHashMap<HostName, ReplicaView>();
         var incarnations = new HashMap<>(lostServerIncarnations);
         var images = new HashMap<HostName, ServerImage>();
-        var survivors = new ArrayList<Survivor>();
+        var survivors = new ArrayList<ServerImage.Origin>();
         for (var imageEntry : capturedImages.entrySet()) {
             var image = imageEntry.getValue();
             var host = restoreHost(imageEntry.getKey(), image);
@@ -349,8 +352,7 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
                             image.incarnation(),
                             image.properties(),
                             LargeStack.call(host.captureSnapshot()::get)));
-            survivors.add(
-                    new Survivor(host.timeMillis, host.time.clock(), host.time.restoration()));
+            survivors.add(ServerImage.Origin.of(host));
         }
         if (source.isPresent()) {
             substituteViews(survivorViews, source.get(), lostServerIncarnations.keySet());
@@ -377,20 +379,12 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
         return new ArrayList<>(allServers.stream().map(images::get).toList());
     }
 
-    private record Survivor(long timeMillis, StoredClock clock, Restoration restoration) {}
-
     private byte[] rebuildSnapshot(
             HostName server,
             Map<HostName, ReplicaView> survivorViews,
-            List<Survivor> survivors,
+            List<ServerImage.Origin> survivors,
             Optional<HostName> source)
             throws IOException {
-        var latest = Collections.max(survivors, Comparator.comparingLong(Survivor::timeMillis));
-        var restoration =
-                survivors.stream()
-                        .map(Survivor::restoration)
-                        .reduce(Restoration::mergedWith)
-                        .orElseThrow();
         var setup = hostSetup(server);
         var state =
                 LargeStack.call(() ->
@@ -398,24 +392,7 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
                         .orElseThrow(() ->
                                 source.map(ClusterBackups::unusableSourceError)
                                         .orElseGet(ClusterBackups::tooFewSurvivorsError));
-        var host = setup.restore(state);
-        if (host instanceof SessionHost sessions) {
-            sessions.succeedLostServer(latest.timeMillis);
-        }
-        var peerLinkStates =
-                Collections.nCopies(
-                        setup.hosts().size(), new HostSnapshot.PeerState(0, 0, 0, 1, List.of()));
-        return Snapshots.encodeAndVerify(
-                new HostSnapshot(
-                                latest.timeMillis,
-                                0,
-                                host.state(),
-                                List.of(),
-                                peerLinkStates,
-                                new HostSnapshot.Trailer(
-                                        0, restoration, Optional.of(latest.clock.forReplacement())))
-                        ::encode,
-                setup);
+        return ServerImage.snapshotOfNewServer(setup, state, survivors);
     }
 
     private static IOException tooFewSurvivorsError() {
@@ -432,15 +409,31 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
     }
 
     private DurableHost restoreHost(HostName server, ServerImage image) throws IOException {
-        if (!image.property(IdentityKeys.CODE_DIGEST).equals(hostCode.codeDigest())) {
-            throw new IllegalArgumentException(
-                    server
-                            + " runs other code than this command. Use the servers' jar, or the"
-                            + " same model and --app.");
+        var otherCode =
+                new IllegalArgumentException(
+                        server
+                                + " runs other code than this command. Use the servers' jar, or the"
+                                + " same model and --app.");
+        var setup = hostSetup(server);
+        boolean isSameJar = image.property(IdentityKeys.CODE_DIGEST).equals(hostCode.codeDigest());
+        if (!isSameJar && !CodeDigest.hasSameModel(image.properties(), hostCode)) {
+            throw otherCode;
         }
         checkCompatible(server, image);
-        var host = new DurableHost(hostSetup(server));
-        host.journalReplayer().snapshot(image.encodedSnapshot());
+        var host = new DurableHost(setup);
+        try {
+            host.journalReplayer().snapshot(image.encodedSnapshot());
+        } catch (IOException e) {
+            if (isSameJar) {
+                throw e;
+            }
+            otherCode.initCause(e);
+            throw otherCode;
+        }
+        // After an upgrade entry, jars with different previous machines run the same one.
+        if (!isSameJar && !MachineMonitor.isUpgraded(host.host)) {
+            throw otherCode;
+        }
         return host;
     }
 

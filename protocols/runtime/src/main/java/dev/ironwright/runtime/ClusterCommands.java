@@ -52,6 +52,12 @@ public final class ClusterCommands {
                             "SERVER...",
                             "rebuilds a lost data directory from the other servers"),
                     new Syntax("create", "", "starts a new cluster although servers are missing"),
+                    new Syntax(
+                            "upgrade", "", "switches a running service to its next state machine"),
+                    new Syntax(
+                            "move",
+                            "FILE",
+                            "moves a running service to the servers that FILE lists"),
                     new Syntax("add", "SERVER", "makes a server a voting member"),
                     new Syntax("remove", "SERVER", "makes a member a non-voting server"));
 
@@ -129,13 +135,16 @@ public final class ClusterCommands {
         }
     }
 
-    private boolean executeCommand() throws IOException, InterruptedException, TimeoutException {
+    private boolean executeCommand()
+            throws BadConfigurationException, IOException, InterruptedException, TimeoutException {
         var requestText = String.join(" ", arguments.operands());
         switch (arguments.command()) {
             case "request" -> {
                 return executeRequest(requestText);
             }
             case "bench" -> runBenchmark(requestText);
+            case "upgrade" -> upgrade();
+            case "move" -> move(Path.of(arguments.operands().getFirst()));
             case "restore" -> {
                 var selectedServers = arguments.serverOperands(1, configuration.servers());
                 var servers = selectedServers.isEmpty() ? configuration.servers() : selectedServers;
@@ -210,6 +219,31 @@ public final class ClusterCommands {
                             new ClusterStatus(configuration, adminClient, StateComparison.NONE));
         }
         return true;
+    }
+
+    private void upgrade() throws IOException, InterruptedException {
+        var upgrade = new Reconfiguration(hostCode, configuration, timeout).upgrade();
+        var lagNote =
+                upgrade.lagging().isEmpty()
+                        ? ""
+                        : " These servers need both machines until they have caught up: %s."
+                                .formatted(Reconfiguration.names(upgrade.lagging()));
+        printResult(
+                "The service runs %s.%s".formatted(upgrade.machine(), lagNote),
+                Map.of("machine", upgrade.machine(), "lagging", toStrings(upgrade.lagging())));
+    }
+
+    private void move(Path file)
+            throws BadConfigurationException, IOException, InterruptedException {
+        var successor = new Reconfiguration(hostCode, configuration, timeout).moveTo(file);
+        printResult(
+                "The service has moved to %s. Give every client the host and cluster lines of %s, and then stop the old servers."
+                        .formatted(successor, file),
+                Map.of(
+                        "servers",
+                        successor.members().stream()
+                                .map(it -> it.host() + ":" + it.port())
+                                .toList()));
     }
 
     private static String rebuildNote(List<String> absentServers, Optional<HostName> source) {

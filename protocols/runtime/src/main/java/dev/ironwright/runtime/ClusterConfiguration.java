@@ -42,6 +42,7 @@ import java.util.TreeMap;
 /// @param healthAddress a further address on which the status port serves health and metrics
 /// @param timers the durations that replace the defaults of [HostCode#timers], by action
 /// @param access the restrictions on clients and the status page
+/// @param predecessor the configuration of the cluster whose service moves to this one
 public record ClusterConfiguration(
         String protocol,
         String name,
@@ -56,7 +57,8 @@ public record ClusterConfiguration(
         Optional<Integer> redis,
         Optional<InetAddress> healthAddress,
         Map<String, Duration> timers,
-        Access access) {
+        Access access,
+        Optional<Path> predecessor) {
 
     public ClusterConfiguration {
         hosts = Collections.unmodifiableMap(new LinkedHashMap<>(hosts));
@@ -89,6 +91,26 @@ public record ClusterConfiguration(
         public Access {
             administrators = Set.copyOf(administrators);
         }
+    }
+
+    /// Returns the configuration with which this process connects to another cluster of its service.
+    ClusterConfiguration at(String otherName, Map<HostName, InetSocketAddress> otherHosts) {
+        return new ClusterConfiguration(
+                protocol,
+                otherName,
+                otherHosts,
+                parameters,
+                data,
+                tls,
+                open,
+                udp,
+                status,
+                log,
+                redis,
+                healthAddress,
+                timers,
+                access,
+                predecessor);
     }
 
     /// The names of all servers, in order.

@@ -11,8 +11,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// Summarizes the statuses of a cluster's servers.
 record ClusterStatus(
@@ -24,11 +26,12 @@ record ClusterStatus(
     boolean isServing() {
         var statuses = adminClient.statusByServer.values();
         return isReplicated()
-                ? statuses.stream()
-                        .anyMatch(status ->
-                                status.has("leader")
-                                        && (isSet(status, "serving")
-                                                || isSet(status, "handlesRequests")))
+                ? movedTo().isEmpty()
+                        && statuses.stream()
+                                .anyMatch(status ->
+                                        status.has("leader")
+                                                && (isSet(status, "serving")
+                                                        || isSet(status, "handlesRequests")))
                 : isHealthy();
     }
 
@@ -118,7 +121,10 @@ record ClusterStatus(
         lines.add(ROW_FORMAT.formatted("SERVER", "ADDRESS", "ROLE", "UPTIME", "LAG", "PROBLEM"));
         configuration.servers().forEach(server -> lines.add(row(server)));
         lines.addAll(rejections());
-        if (hasOnlyWaitingServers() && !adminClient.errorsByUnreachableServer.isEmpty()) {
+        lines.addAll(machines());
+        if (hasOnlyWaitingServers()
+                && !adminClient.errorsByUnreachableServer.isEmpty()
+                && !waitsForMove()) {
             lines.add(
                     "No reachable server has data. Start the missing servers. If this cluster has"
                             + " never held data, start it without them by running: create");
@@ -149,6 +155,44 @@ record ClusterStatus(
                 status == null ? "-" : status.get("upSeconds") + "s",
                 lagLabel(server),
                 problem.isEmpty() ? "-" : problem);
+    }
+
+    private Stream<ReconfigurationStatus> reconfigurations() {
+        return adminClient.statusByServer.values().stream()
+                .flatMap(status -> ReconfigurationStatus.in(status).stream());
+    }
+
+    private boolean waitsForMove() {
+        return reconfigurations().anyMatch(ReconfigurationStatus::waitsForMove);
+    }
+
+    private Optional<String> movedTo() {
+        return reconfigurations()
+                .map(ReconfigurationStatus::movedTo)
+                .filter(Objects::nonNull)
+                .findFirst();
+    }
+
+    /// Returns a line for each combination of a service's machines, with the servers that have it.
+    private List<String> machines() {
+        var serversByText = new LinkedHashMap<String, List<HostName>>();
+        adminClient.statusByServer.forEach((server, status) ->
+                ReconfigurationStatus.in(status)
+                        .filter(it -> it.machine() != null && !it.waitsForMove())
+                        .map(it ->
+                                it.machine()
+                                        + (it.nextMachine() == null
+                                                ? ""
+                                                : ", ready for " + it.nextMachine()))
+                        .ifPresent(text ->
+                                serversByText
+                                        .computeIfAbsent(text, _ -> new ArrayList<>())
+                                        .add(server)));
+        return serversByText.entrySet().stream()
+                .map(it ->
+                        "Machine of %s: %s."
+                                .formatted(Reconfiguration.names(it.getValue()), it.getKey()))
+                .toList();
     }
 
     /// Returns a line for each rejected handshake, and names the servers to repair.
@@ -208,6 +252,12 @@ record ClusterStatus(
         if (adminClient.statusByServer.isEmpty()) {
             return "No server is reachable.";
         }
+        if (movedTo().isPresent()) {
+            return "The service has moved to %s.".formatted(movedTo().get());
+        }
+        if (waitsForMove() && hasOnlyWaitingServers()) {
+            return "The servers wait for the command move.";
+        }
         if (isReplicated() && isServing()) {
             return "A quorum is serving.";
         }
@@ -229,6 +279,9 @@ record ClusterStatus(
         var problems = new LinkedHashSet<String>();
         if (status.has("problem")) {
             problems.add(status.get("problem").getAsString());
+        }
+        if (movedTo().isPresent()) {
+            return Set.of("moved"); // Sealed servers send no probes, so all links seem broken.
         }
         var rejected = rejectedPeers(status).keySet();
         var unlinked =

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -33,6 +34,7 @@ import java.util.function.ToLongFunction;
 public final class EmbeddedNode<S extends Record> implements AutoCloseable {
 
     private static final Executor COMPLETER = Thread::startVirtualThread;
+    private static final Duration RECONFIGURATION_TIMEOUT = Duration.ofSeconds(30);
 
     private final View<S> view;
     private final HostName self;
@@ -41,6 +43,7 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
     private final Latest<Optional<S>> states = new Latest<>(Optional.empty());
     private final ReadOnlyStates<S> readOnly = new ReadOnlyStates<>();
     private final IdleElection idleElection;
+    private final Reconfiguration reconfiguration;
     private final Latest<Leadership> leaderships = new Latest<>(new Leadership(false, 0));
     private final Set<Call> unfinished = ConcurrentHashMap.newKeySet();
     private final AtomicLong callCount = new AtomicLong();
@@ -136,6 +139,7 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
         this.self = self;
         log = new ServerLog(self, InstantSource.system(), lines);
         idleElection = new IdleElection(view.code, configuration, log);
+        reconfiguration = new Reconfiguration(view.code, configuration, RECONFIGURATION_TIMEOUT);
         server = RunningServer.start(view.code, self, configuration, log);
     }
 
@@ -206,6 +210,19 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
         } catch (RejectedExecutionException _) {
             return stopped;
         }
+    }
+
+    /// Runs the command `upgrade` on this node's cluster.
+    /// For internal use; this member is not public API.
+    public void upgrade() throws IOException, InterruptedException {
+        var _ = reconfiguration.upgrade();
+    }
+
+    /// Runs the command `move` on this node's cluster.
+    /// For internal use; this member is not public API.
+    public void moveTo(Path configFile)
+            throws BadConfigurationException, IOException, InterruptedException {
+        var _ = reconfiguration.moveTo(configFile);
     }
 
     /// Declares which requests change nothing, so that one can start an election.

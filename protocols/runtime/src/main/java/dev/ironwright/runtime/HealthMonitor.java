@@ -84,6 +84,13 @@ final class HealthMonitor implements Transport.Listener {
         return !hostLoop.isSuspended() && health.leadsMajority();
     }
 
+    /// Returns whether this server leads, and its peers are a majority without it.
+    boolean isReplaceableLeader() {
+        var peers = peerConnectivity().keySet();
+        long responsiveCount = peers.stream().filter(health::isResponsive).count();
+        return leadsMajority() && 2 * responsiveCount > peers.size() + 1;
+    }
+
     boolean needsElection() {
         return health.needsElection();
     }

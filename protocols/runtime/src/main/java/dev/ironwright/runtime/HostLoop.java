@@ -13,6 +13,7 @@ import dev.ironwright.runtime.internal.host.Halt;
 import dev.ironwright.runtime.internal.host.Handshake;
 import dev.ironwright.runtime.internal.host.HeldFrames;
 import dev.ironwright.runtime.internal.host.HostActionRunner;
+import dev.ironwright.runtime.internal.host.LeadershipTransfer;
 import dev.ironwright.runtime.internal.host.ReliablePeerLink;
 import dev.ironwright.runtime.internal.host.ReplicaComparison;
 import dev.ironwright.runtime.internal.host.RequestBatching;
@@ -21,11 +22,14 @@ import dev.ironwright.runtime.internal.host.RetransmissionTimeout;
 import dev.ironwright.runtime.internal.host.RetryFilter;
 import dev.ironwright.runtime.internal.host.SessionExpiry;
 import dev.ironwright.runtime.internal.host.Snapshots;
+import dev.ironwright.runtime.internal.host.Succession;
 import dev.ironwright.runtime.internal.host.Timers;
 import dev.ironwright.runtime.internal.io.HeapLimits;
+import dev.ironwright.runtime.internal.net.Successor;
 import dev.ironwright.runtime.internal.session.RequestFailure;
 import dev.ironwright.runtime.internal.session.SessionHost;
 import dev.ironwright.runtime.internal.session.WaitingRequests;
+import dev.ironwright.runtime.internal.status.ServerLog;
 
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +96,14 @@ public final class HostLoop implements Transport.Listener, Closeable {
     private final RetryFilter retryFilter;
     private final SessionExpiry sessionExpiry;
     private final ReplicaComparison comparison;
+    private final LeadershipTransfer leadershipTransfer;
+    private Optional<StepListener> stepListener = Optional.empty();
+
+    /// The cluster that a seal names, once that seal is durable.
+    private Optional<Successor> successor = Optional.empty();
+
+    private boolean isSealed;
+
     private final WaitingRequests waitingRequests = new WaitingRequests();
 
     private Application application = _ -> false;
@@ -133,6 +145,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
         hostTurn = new HostActionRunner(host, setup.code(), options, counters);
         comparison = new ReplicaComparison(host, options.reports());
         hostTurn.betweenRounds(comparison::afterSteps);
+        leadershipTransfer = new LeadershipTransfer(host);
         failures = new ActionFailures(host, counters, options.reports());
         host.host.supervise(failures);
         host.machines.start(options.reports());
@@ -179,6 +192,9 @@ public final class HostLoop implements Transport.Listener, Closeable {
             throws IOException {
         var _ = setup.code().codeDigest(); // Cached now, so that no handshake waits for it.
         var host = new DurableHost(setup);
+        if (options.hasPredecessor()) {
+            host.formation.expectPredecessor();
+        }
         journal.replay(host.journalReplayer());
         host.chooseInitialState();
         host.reportRecovery(options.reports());
@@ -240,9 +256,16 @@ public final class HostLoop implements Transport.Listener, Closeable {
             if (comparison.problem().isPresent() || !clientFrameQueue.offer(sender, frame)) {
                 counters.add(Count.CLIENT_PACKETS_DROPPED);
             }
-        } else if (!comparison.receive(sender, frame) && !serverFrameQueue.offer(sender, frame)) {
+        } else if (!comparison.receive(sender, frame)
+                && !leadershipTransfer.receive(frame, isAccepted(sender))
+                && !serverFrameQueue.offer(sender, frame)) {
             counters.add(Count.PEER_FRAMES_DROPPED);
         }
+    }
+
+    private boolean isAccepted(HostName peer) {
+        var link = linksByPeer.get(peer);
+        return link != null && link.isHandshakeComplete();
     }
 
     /// Runs one iteration of the loop.
@@ -315,6 +338,8 @@ public final class HostLoop implements Transport.Listener, Closeable {
         boolean isSuspended =
                 !clock.allowsSteps() || !host.formation.allowsSteps() || comparison.isOutvoted();
         boolean hasMoreWork = !isSuspended && deliverAndAct();
+        host.machines.stopIfMissing();
+        reportSealWhenDurable();
         hasMoreWork |=
                 application.onTurn(isPaused() || isSuspended || comparison.problem().isPresent());
         reportOversizedMessages();
@@ -339,6 +364,18 @@ public final class HostLoop implements Transport.Listener, Closeable {
         return isPaused() || clientFrameQueue.isEmpty()
                 ? TICK_MILLIS
                 : requestBatching.remainingDelayMillis(clientFrameQueue.size(), host.timeMillis);
+    }
+
+    /// The seal may rest on this server's own vote, so nobody learns of it before that is durable.
+    private void reportSealWhenDurable() {
+        var named = isSealed ? Optional.<Successor>empty() : host.succession.successor();
+        if (named.isPresent()) {
+            isSealed = true;
+            whenDurable(() -> {
+                successor = named;
+                ServerLog.info(options.reports(), "the service has moved to " + named.get());
+            });
+        }
     }
 
     /// Returns whether the host keeps its links, but runs no action and accepts no request.
@@ -366,6 +403,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
             return false;
         }
         sessionExpiry.expireDisconnected(clientFrameQueue);
+        leadershipTransfer.suspectIfDue();
         boolean didDeliverRequests =
                 requestBatching.remainingDelayMillis(clientFrameQueue.size(), host.timeMillis) == 0
                         && deliverClientPackets();
@@ -524,7 +562,36 @@ public final class HostLoop implements Transport.Listener, Closeable {
         if (listener instanceof StepLog log) {
             journalWriter.attach(log);
         }
+        stepListener = Optional.of(listener);
         host.host.watch(listener);
+    }
+
+    /// Returns the cluster to which the service has moved, once the seal is durable.
+    /// For internal use; this member is not public API.
+    public Optional<Successor> successor() {
+        return successor;
+    }
+
+    /// Starts this server from the sealed state of its predecessor; see [Succession#adopt].
+    /// For internal use; this member is not public API.
+    public void adopt(Successor cluster, Succession.Inheritance inheritance) throws IOException {
+        host.succession.adopt(cluster, journal.incarnation(), inheritance);
+        host.host.supervise(failures);
+        stepListener.ifPresent(host.host::watch);
+        whenDurable(() -> ServerLog.info(options.reports(), "has taken over from its predecessor"));
+    }
+
+    /// Asks the followers to elect another leader. Returns false if this server cannot resign.
+    /// For internal use; this member is not public API.
+    public boolean resign() {
+        var frame = leadershipTransfer.resignation();
+        if (frame.isPresent()) {
+            linksByPeer.keySet().stream()
+                    .sorted()
+                    .forEach(peer -> transport.send(peer, frame.get()));
+            transport.flush();
+        }
+        return frame.isPresent();
     }
 
     /// Writes the journal whenever the step log waits for it. A simulation does not, so that
@@ -601,6 +668,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
     Optional<String> hostProblem() {
         return host.formation
                 .problem()
+                .or(() -> successor.map(_ -> "moved"))
                 .or(comparison::problem)
                 .or(clock::problem)
                 .or(failures::problem)
@@ -614,7 +682,8 @@ public final class HostLoop implements Transport.Listener, Closeable {
 
     /// Returns whether the host takes no steps, so that its peers must not count on it.
     boolean isSuspended() {
-        return clock.problem().isPresent()
+        return isSealed
+                || clock.problem().isPresent()
                 || comparison.isOutvoted()
                 || !host.formation.allowsSteps();
     }

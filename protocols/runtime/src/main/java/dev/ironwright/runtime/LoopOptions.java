@@ -11,12 +11,14 @@ import java.util.function.Consumer;
 /// @param bytesPerPeer the capacity of each peer's queue of unacknowledged messages
 /// @param admitted the incarnations allowed to replace a server that lost its data directory
 /// @param reports receives warnings, one line each
+/// @param hasPredecessor whether a server without data waits for the state of another cluster
 public record LoopOptions(
         int packetsPerTurn,
         int clientPackets,
         long bytesPerPeer,
         Set<Long> admitted,
-        Consumer<String> reports) {
+        Consumer<String> reports,
+        boolean hasPredecessor) {
 
     public LoopOptions {
         admitted = Set.copyOf(admitted);
@@ -31,12 +33,23 @@ public record LoopOptions(
     /// Returns a copy with the given capacity for each peer's queue.
     public LoopOptions withBytesPerPeer(long queueCapacityBytes) {
         return new LoopOptions(
-                packetsPerTurn, clientPackets, queueCapacityBytes, admitted, reports);
+                packetsPerTurn,
+                clientPackets,
+                queueCapacityBytes,
+                admitted,
+                reports,
+                hasPredecessor);
+    }
+
+    /// Returns a copy for a server whose cluster continues another, or does not.
+    public LoopOptions withPredecessor(boolean isSuccessor) {
+        return new LoopOptions(
+                packetsPerTurn, clientPackets, bytesPerPeer, admitted, reports, isSuccessor);
     }
 
     /// Returns the defaults: 256 packets per turn, 10,000 queued client packets and 64 MiB per
     /// peer.
     public static LoopOptions defaults(Consumer<String> warningSink) {
-        return new LoopOptions(256, 10_000, 64L << 20, Set.of(), warningSink);
+        return new LoopOptions(256, 10_000, 64L << 20, Set.of(), warningSink, false);
     }
 }

@@ -24,7 +24,7 @@ public final class NumberedSession implements ClientSession {
     private static final Pattern EVICTION_REPLY =
             Pattern.compile("!expired (\\d{17,18}) (\\d{17,18})");
 
-    private final List<HostName> servers;
+    private List<HostName> servers;
     private final Wording codec;
 
     /// The number of timeouts of each server since it last responded as the preferred one.
@@ -119,6 +119,20 @@ public final class NumberedSession implements ClientSession {
     @Override
     public void prefer(HostName server) {
         preferredServer = server;
+    }
+
+    /// The request keeps its number, by which the successor recognizes one that was executed.
+    @Override
+    public List<Host.Sent> moveTo(List<HostName> successors) {
+        servers = List.copyOf(successors);
+        preferredServer = servers.getFirst();
+        timeoutCountsByServer.clear();
+        lastRespondedRequests.clear();
+        isBroadcasting = false;
+        repliesAreDuplicated = false;
+        return isAwaitingResponse
+                ? List.of(new Host.Sent(preferredServer, pendingMessage))
+                : List.of();
     }
 
     private byte[] encodeRequest(long requestNumber, byte[] request) {

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 
 /// Exposes leadership, membership and state rebuilding for a host whose model is `@Replicated`.
 public interface ReplicaView {
@@ -67,6 +68,13 @@ public interface ReplicaView {
         return List.of();
     }
 
+    /// Returns the number of a client's newest executed request and its reply, if the model is
+    /// IronRSL and remembers them.
+    /// For internal use; this member is not public API.
+    default Optional<Map.Entry<Long, String>> newestReply(HostName client) {
+        return Optional.empty();
+    }
+
     /// Returns whether the host is idle and would replace a lost leader at the next request.
     default boolean defersElection() {
         return false;
@@ -82,4 +90,17 @@ public interface ReplicaView {
     /// @param survivorViews the other servers, all at the same moment
     /// @return a [Host#state], or empty if the survivors may lack acknowledged writes
     Optional<byte[]> rebuild(Map<HostName, ReplicaView> survivorViews);
+
+    /// Returns whether the model defines [#resize].
+    default boolean canResize() {
+        return false;
+    }
+
+    /// Computes the state with which this new host continues a cluster of another size.
+    ///
+    /// @param serverViews the servers of that cluster, all at the same moment
+    /// @return a [Host#state], or empty if it might lack acknowledged writes
+    default Optional<Supplier<byte[]>> resize(Map<HostName, ReplicaView> serverViews) {
+        return Optional.empty();
+    }
 }

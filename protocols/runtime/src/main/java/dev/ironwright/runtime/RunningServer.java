@@ -6,8 +6,12 @@ import dev.ironwright.runtime.disk.NoJournal;
 import dev.ironwright.runtime.internal.config.SlowHeartbeats;
 import dev.ironwright.runtime.internal.config.StoreQuota;
 import dev.ironwright.runtime.internal.host.NondeterministicCalls;
+import dev.ironwright.runtime.internal.host.OperatorRequests;
+import dev.ironwright.runtime.internal.host.Succession;
 import dev.ironwright.runtime.internal.io.HeapLimits;
 import dev.ironwright.runtime.internal.io.LargeStack;
+import dev.ironwright.runtime.internal.machine.MachineLoader;
+import dev.ironwright.runtime.internal.net.Successor;
 import dev.ironwright.runtime.internal.redis.RedisListener;
 import dev.ironwright.runtime.internal.schema.ExportedSchema;
 import dev.ironwright.runtime.internal.schema.MessageSignatures;
@@ -17,12 +21,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
@@ -40,6 +49,11 @@ public final class RunningServer implements AutoCloseable {
 
     private static final int STATUS_TIMEOUT_SECONDS = 2;
 
+    /// How long a leader that is stopped waits for its followers to replace it.
+    private static final Duration RESIGNATION_TIMEOUT = Duration.ofSeconds(2);
+
+    private static final Duration RESIGNATION_POLL_INTERVAL = Duration.ofMillis(2);
+
     private final TcpTransport transport;
     private final HostLoop hostLoop;
     private final Counters counters;
@@ -48,6 +62,7 @@ public final class RunningServer implements AutoCloseable {
     private final Optional<StepLog> stepLog;
     private final Optional<StatusPage> statusPage;
     private final Optional<RedisListener> redisListener;
+    private final Optional<Predecessor> predecessor;
     private final CompletableFuture<Throwable> fatalErrorFuture = new CompletableFuture<>();
 
     private RunningServer(
@@ -71,11 +86,15 @@ public final class RunningServer implements AutoCloseable {
                         hostLoop,
                         resources.counters,
                         resources.warningSink);
+        predecessor =
+                hostLoop.formation().awaitsPredecessor()
+                        ? Optional.of(new Predecessor(setup, configuration))
+                        : Optional.empty();
         var adminService =
                 new AdminService(
                         configuration,
                         transport,
-                        hostLoop,
+                        new ReconfigurationService(hostLoop, predecessor),
                         status,
                         resources.counters,
                         resources.warningSink);
@@ -108,6 +127,28 @@ public final class RunningServer implements AutoCloseable {
                         status.healthMonitor(),
                         adminService::runHostUnlessPaused,
                         fatalErrorFuture::complete));
+        predecessor.ifPresent(
+                it -> it.watch(hostLoop.incarnation(), this::adopt, resources.warningSink));
+    }
+
+    private void adopt(Successor successor, Succession.Inheritance inheritance)
+            throws IOException, InterruptedException {
+        try {
+            transport
+                    .submit(() -> {
+                        // A server that has stopped must not change after its final snapshot.
+                        if (transport.isRunning()) {
+                            hostLoop.adopt(successor, inheritance);
+                            transport.wake();
+                        }
+                        return true;
+                    })
+                    .get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
+        } catch (RejectedExecutionException e) {
+            throw new IOException("the server has stopped", e);
+        }
     }
 
     /// The resources that are created before the server starts.
@@ -156,16 +197,16 @@ public final class RunningServer implements AutoCloseable {
                     configuration.data().isPresent()
                             && DiskJournal.exists(
                                     configuration.data().get().resolve(serverName.toString()));
-            NondeterministicCalls.check(hostCode.getClass(), hasData, warningSink);
-            SlowHeartbeats.inParameters(hostCode, setup.allParameters()).forEach(warningSink);
-            SlowHeartbeats.inTimers(hostCode.timers(), configuration.timers()).forEach(warningSink);
+            checkSetup(setup, configuration, hasData, warningSink);
+
             if (configuration.data().isPresent()) {
                 var folder = configuration.data().get().resolve(serverName.toString());
                 startupDescription = (hasData ? "recovered from " : "initialized ") + folder;
-                journal = DiskJournal.open(folder, setup.identityInCluster(configuration.name()));
+                journal = openJournal(folder, setup, configuration);
             }
             var resources = new StartupResources(transport, new Counters(), warningSink);
-            var hostLoop = recover(setup, journal, resources);
+            var hostLoop =
+                    recover(setup, journal, resources, configuration.predecessor().isPresent());
             ServerLog.info(
                     warningSink,
                     "%s in %s ms"
@@ -184,12 +225,53 @@ public final class RunningServer implements AutoCloseable {
         }
     }
 
-    private static HostLoop recover(HostSetup setup, Journal journal, StartupResources resources)
+    private static Journal openJournal(
+            Path folder, HostSetup setup, ClusterConfiguration configuration) throws IOException {
+        try {
+            return DiskJournal.open(folder, setup.identityInCluster(configuration.name()));
+        } catch (IOException e) {
+            if (configuration.predecessor().isEmpty()) {
+                throw e;
+            }
+            throw new IOException(
+                    "cannot use %s. If it belongs to the predecessor, name another folder in the line data. (Cause: %s)"
+                            .formatted(folder, e.getMessage()),
+                    e);
+        }
+    }
+
+    private static void checkSetup(
+            HostSetup setup,
+            ClusterConfiguration configuration,
+            boolean hasData,
+            Consumer<String> warningSink)
+            throws IOException {
+        var code = setup.code();
+        var machineCodes =
+                MachineLoader.versionsOf(code.getClass())
+                        .map(it ->
+                                it.versions().stream()
+                                        .map(version -> version.code().get())
+                                        .toList())
+                        .orElse(List.of(code));
+        machineCodes.forEach(
+                it -> NondeterministicCalls.check(it.getClass(), hasData, warningSink));
+        SlowHeartbeats.inParameters(code, setup.allParameters()).forEach(warningSink);
+        SlowHeartbeats.inTimers(code.timers(), configuration.timers()).forEach(warningSink);
+        if (configuration.predecessor().isPresent() && !OperatorRequests.areSupportedBy(setup)) {
+            throw new IOException(
+                    "the configuration names a predecessor, but " + Reconfiguration.UNSUPPORTED);
+        }
+    }
+
+    private static HostLoop recover(
+            HostSetup setup, Journal journal, StartupResources resources, boolean hasPredecessor)
             throws IOException {
         var limits = HeapLimits.OF_THIS_PROCESS;
         var options =
                 LoopOptions.defaults(resources.warningSink)
-                        .withBytesPerPeer(limits.queueBytes(setup.code().toleratesLoss()));
+                        .withBytesPerPeer(limits.queueBytes(setup.code().toleratesLoss()))
+                        .withPredecessor(hasPredecessor);
         var hostLoop =
                 LargeStack.callSteps(() ->
                         HostLoop.open(
@@ -282,15 +364,39 @@ public final class RunningServer implements AutoCloseable {
                 .get(STATUS_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
-    /// Stops the server, writes a final snapshot and releases its resources.
+    /// Lets the followers replace this leader while it still serves as an acceptor.
+    private void resign() throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + RESIGNATION_TIMEOUT.toNanos();
+        var health = status.healthMonitor();
+        Callable<Boolean> isNeeded = () -> transport.isRunning() && health.isReplaceableLeader();
+        try {
+            var leads = transport.submit(() -> isNeeded.call() && hostLoop.resign());
+            while (leads.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)
+                    && System.nanoTime() - deadlineNanos < 0) {
+                Thread.sleep(RESIGNATION_POLL_INTERVAL);
+                leads = transport.submit(isNeeded);
+            }
+        } catch (ExecutionException | TimeoutException | RejectedExecutionException _) {
+            // The followers replace it after their timeouts, as after a crash.
+        }
+    }
+
+    /// Stops the server, writes a final snapshot and releases its resources. A leader of IronRSL
+    /// first has its followers elect another.
     ///
     /// @throws IOException if the journal or snapshot cannot be written
     @Override
     public void close() throws IOException {
         // An interrupt would close the journal's channels before the snapshot.
         boolean wasInterrupted = Thread.interrupted();
+        predecessor.ifPresent(Predecessor::close);
         statusPage.ifPresent(StatusPage::close);
         redisListener.ifPresent(RedisListener::close);
+        try {
+            resign();
+        } catch (InterruptedException _) {
+            wasInterrupted = true;
+        }
         try {
             transport.stop();
             closeHost();

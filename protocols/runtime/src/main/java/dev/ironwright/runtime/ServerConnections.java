@@ -7,6 +7,7 @@ import dev.ironwright.runtime.internal.net.Dialer;
 import dev.ironwright.runtime.internal.net.Endpoint;
 import dev.ironwright.runtime.internal.net.Greeting;
 import dev.ironwright.runtime.internal.net.PeerRejectedException;
+import dev.ironwright.runtime.internal.net.Successor;
 import dev.ironwright.runtime.internal.net.Tls;
 import dev.ironwright.runtime.internal.schema.ExportedSchema;
 import dev.ironwright.runtime.internal.schema.MessageSignatures;
@@ -34,9 +35,9 @@ public final class ServerConnections implements Executor, AutoCloseable {
     private static final int SEND_QUEUE_BYTES = 1 << 26;
     private static final int MAX_RESPONSE_BYTES = 1 << 28;
 
-    private final Greeting greeting;
+    private Greeting greeting;
     private final Optional<HostCode> code;
-    private final ClusterConfiguration configuration;
+    private ClusterConfiguration configuration;
     private final Endpoint endpoint;
     private final Map<HostName, Connection> connectionsByServer = new HashMap<>();
     private final Map<HostName, String> errorsByServer = new ConcurrentSkipListMap<>();
@@ -56,6 +57,9 @@ public final class ServerConnections implements Executor, AutoCloseable {
 
         /// Called when a connection closes. Messages in flight may be lost.
         void disconnected(HostName server);
+
+        /// Called when the service has moved, before the connections to these servers open.
+        default void moved(List<HostName> servers) {}
 
         /// Handles a message for a session. Returns false if it was a redundant reply.
         boolean received(HostName server, HostName sessionName, byte[] message);
@@ -127,6 +131,12 @@ public final class ServerConnections implements Executor, AutoCloseable {
         return greeting.sessionCount();
     }
 
+    /// Returns the servers of the cluster that the service was last known to run on.
+    /// For internal use; this member is not public API.
+    public List<HostName> servers() {
+        return configuration.servers();
+    }
+
     boolean isConnected(HostName server) {
         return connectionsByServer.containsKey(server);
     }
@@ -145,6 +155,26 @@ public final class ServerConnections implements Executor, AutoCloseable {
     /// Connects to all servers, and keeps reconnecting until closed.
     public void start(Listener listener) {
         execute(() -> configuration.servers().forEach(server -> dial(server, listener)));
+    }
+
+    /// Connects to a successor under the same session names, which its state remembers.
+    private void follow(Successor successor, Listener listener) {
+        dialers.forEach(Dialer::stop);
+        dialers.clear();
+        var earlier = List.copyOf(connectionsByServer.values());
+        connectionsByServer.clear();
+        errorsByServer.clear();
+        configuration = configuration.at(successor.name(), successor.addresses());
+        greeting =
+                new Greeting(
+                                Greeting.ClusterIdentity.of(configuration),
+                                greeting.sender(),
+                                greeting.sessionCount(),
+                                greeting.processId())
+                        .withMessages(greeting.messages());
+        earlier.forEach(it -> it.close(CloseReason.HERE, "the service has moved"));
+        listener.moved(configuration.servers());
+        configuration.servers().forEach(server -> dial(server, listener));
     }
 
     private void dial(HostName server, Listener listener) {
@@ -245,15 +275,22 @@ public final class ServerConnections implements Executor, AutoCloseable {
         private final HostName server;
         private final Listener listener;
 
+        private final ClusterConfiguration cluster = configuration;
+
         ConnectionHandler(HostName server, Listener listener) {
             this.server = server;
             this.listener = listener;
         }
 
+        @SuppressWarnings("ReferenceEquality") // A service may return to the same addresses.
+        private boolean hasMoved() {
+            return cluster != configuration;
+        }
+
         @Override
         public int onGreeting(Connection connection, Greeting peerGreeting)
                 throws PeerRejectedException {
-            if (isRetired) {
+            if (isRetired || hasMoved()) {
                 // The server has accepted this client, and would take a rejection for a request.
                 connection.close(CloseReason.HERE, "the sessions have ended");
                 return MAX_RESPONSE_BYTES;
@@ -282,6 +319,11 @@ public final class ServerConnections implements Executor, AutoCloseable {
                         CloseReason.WRONG_NAME,
                         "%s sent a reply addressed to another client".formatted(server));
             }
+            var successor = Successor.decode(frame);
+            if (successor.isPresent()) {
+                follow(successor.get(), listener);
+                return;
+            }
             var sessionName = new HostName(ConnectionRegistry.CLIENT_ROLE, clientNumber);
             window.onMessage(frame.length);
             connection.recordReply(listener.received(server, sessionName, frame));
@@ -289,6 +331,9 @@ public final class ServerConnections implements Executor, AutoCloseable {
 
         @Override
         public void onClosed(Connection connection, CloseReason reason, String detail) {
+            if (hasMoved()) {
+                return;
+            }
             errorsByServer.put(server, detail);
             if (connectionsByServer.remove(server, connection)) {
                 listener.disconnected(server);

@@ -2,15 +2,23 @@ package dev.ironwright.runtime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ironwright.runtime.internal.host.DurableHost;
 import dev.ironwright.runtime.internal.host.HostSnapshot;
+import dev.ironwright.runtime.internal.host.Restoration;
+import dev.ironwright.runtime.internal.host.Snapshots;
+import dev.ironwright.runtime.internal.host.StoredClock;
 import dev.ironwright.runtime.internal.io.ByteReader;
 import dev.ironwright.runtime.internal.io.ByteWriter;
+import dev.ironwright.runtime.internal.session.SessionHost;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// The contents of a data directory with an empty journal.
@@ -39,6 +47,40 @@ record ServerImage(
             properties.put(new String(in.readBytes(), UTF_8), new String(in.readBytes(), UTF_8));
         }
         return new ServerImage(incarnation, properties, in.readBytes());
+    }
+
+    /// What a new server takes from an existing one, apart from the model's state.
+    record Origin(long timeMillis, StoredClock clock, Restoration restoration) {
+        static Origin of(DurableHost host) {
+            return new Origin(host.timeMillis, host.time.clock(), host.time.restoration());
+        }
+    }
+
+    /// Returns the snapshot of a server that has exchanged no message yet.
+    ///
+    /// @param state a [Host#state] that the model has derived from other servers
+    static byte[] snapshotOfNewServer(HostSetup setup, byte[] state, List<Origin> origins)
+            throws IOException {
+        var latest = Collections.max(origins, Comparator.comparingLong(Origin::timeMillis));
+        var restoration =
+                origins.stream()
+                        .map(Origin::restoration)
+                        .reduce(Restoration::mergedWith)
+                        .orElseThrow();
+        var host = setup.restore(state);
+        if (host instanceof SessionHost sessions) {
+            sessions.succeedLostServer(latest.timeMillis);
+        }
+        var peerLinkStates =
+                Collections.nCopies(
+                        setup.hosts().size(), new HostSnapshot.PeerState(0, 0, 0, 1, List.of()));
+        var trailer =
+                new HostSnapshot.Trailer(
+                        0, restoration, Optional.of(latest.clock.forReplacement()));
+        var snapshot =
+                new HostSnapshot(
+                        latest.timeMillis, 0, host.state(), List.of(), peerLinkStates, trailer);
+        return Snapshots.encodeAndVerify(snapshot::encode, setup);
     }
 
     String property(String key) {

@@ -2,6 +2,7 @@ package dev.ironwright.runtime;
 
 import dev.ironwright.runtime.Counters.Count;
 import dev.ironwright.runtime.internal.host.AppliedDigests;
+import dev.ironwright.runtime.internal.host.OperatorRequests;
 import dev.ironwright.runtime.internal.redis.RedisListener;
 import dev.ironwright.runtime.internal.status.ServerLog;
 import dev.ironwright.runtime.internal.status.StoreMonitor;
@@ -24,6 +25,7 @@ final class ServerStatus {
     private final Counters counters;
     private final HealthMonitor healthMonitor;
     private final StoreMonitor storeMonitor;
+    private final boolean canReconfigure;
     private final long startNanos = System.nanoTime();
     private volatile Optional<RedisListener> redisListener = Optional.empty();
 
@@ -40,6 +42,7 @@ final class ServerStatus {
         this.hostLoop = hostLoop;
         this.counters = counters;
         transport.tls().ifPresent(it -> it.reportTo(event -> ServerLog.info(log, event), log));
+        canReconfigure = OperatorRequests.areSupportedBy(setup);
         healthMonitor = new HealthMonitor(setup, transport, hostLoop, counters);
         storeMonitor = new StoreMonitor(() -> StoreUsage.of(setup, hostLoop.host()), log);
     }
@@ -63,6 +66,11 @@ final class ServerStatus {
                 !hostLoop.durableHost().spare.isSpare()
                         && AppliedDigests.appliedState(hostLoop.host()).isPresent());
         storeMonitor.addTo(status);
+        if (canReconfigure) {
+            status.put(
+                    ReconfigurationStatus.KEY,
+                    ReconfigurationStatus.of(hostLoop, transport).toFields());
+        }
         transport.tls().ifPresent(it -> it.addTo(status));
         hostLoop.clock().addTo(status);
         var queuedBytesByPeer = new LinkedHashMap<HostName, Long>();

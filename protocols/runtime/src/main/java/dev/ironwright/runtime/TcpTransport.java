@@ -12,6 +12,7 @@ import dev.ironwright.runtime.internal.net.Greeting;
 import dev.ironwright.runtime.internal.net.OutdatedClients;
 import dev.ironwright.runtime.internal.net.PeerRejectedException;
 import dev.ironwright.runtime.internal.net.ReplyBacklog;
+import dev.ironwright.runtime.internal.net.Successor;
 import dev.ironwright.runtime.internal.net.Tls;
 import dev.ironwright.runtime.internal.net.UdpFrameChannel;
 import dev.ironwright.runtime.internal.schema.MessageSignatures;
@@ -78,6 +79,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
     private Supplier<Optional<Boolean>> leadership = Optional::empty;
     private @Nullable Runner runner;
     private @Nullable AdminService adminService;
+    private Optional<Successor> successor = Optional.empty();
     private boolean isTurnScheduled;
     private boolean hasRunSinceTick;
     private boolean isTimerSet;
@@ -172,6 +174,22 @@ public final class TcpTransport implements Transport, AutoCloseable {
     /// Reports in each greeting whether this server leads. Call it before [#start].
     void announceLeadership(Supplier<Optional<Boolean>> isLeader) {
         endpoint.loop().execute(() -> leadership = isLeader);
+    }
+
+    /// Sends all present and future clients to a successor. Call it only on the host's thread.
+    void redirectClients(Successor newSuccessor) {
+        if (successor.isEmpty()) {
+            successor = Optional.of(newSuccessor);
+            registry.clientConnections().forEach(this::redirect);
+        }
+    }
+
+    private void redirect(Connection client) {
+        int session = Objects.requireNonNull(client.peerGreeting()).sender().index();
+        successor.ifPresent(it -> {
+            client.send(session, it.encode());
+            client.flush();
+        });
     }
 
     private void dial(HostName server, InetSocketAddress serverAddress) {
@@ -359,6 +377,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
             if (isClient(peerGreeting.sender())) {
                 ClientTranslation.between(peerGreeting.messages(), signatures)
                         .ifPresent(it -> translations.put(connection, it));
+                redirect(connection);
                 if (registry.clientConnectionCount() > MAX_INLINE_CLIENTS) {
                     endpoint.offloadSocketIo(connection);
                 }
@@ -402,6 +421,12 @@ public final class TcpTransport implements Transport, AutoCloseable {
                     connection, Objects.requireNonNull(connection.peerGreeting()));
             var translation = translations.get(connection);
             try {
+                if (successor.isPresent()) {
+                    // A client of an earlier release has ignored the redirection.
+                    throw new IOException(
+                            "the service has moved to %s; give this client the configuration of those servers"
+                                    .formatted(successor.get()));
+                }
                 var request =
                         translation == null ? frame : translation.toServer(client.index(), frame);
                 if (adminService == null
@@ -476,9 +501,22 @@ public final class TcpTransport implements Transport, AutoCloseable {
         return status;
     }
 
-    /// Stops running the host, after waiting for the current turn.
+    /// Returns whether the host has started, and has neither failed nor been stopped. Call it only on
+    /// the host's thread.
+    boolean isRunning() {
+        return runner != null;
+    }
+
+    /// Stops running the host, after waiting for the current turn. It disconnects the clients,
+    /// which then turn to the other servers without waiting for a timeout.
     public void stop() {
-        var _ = endpoint.loop().submit(() -> runner = null).awaitUninterruptibly();
+        Runnable stop =
+                () -> {
+                    runner = null;
+                    registry.clientConnections()
+                            .forEach(it -> it.close(CloseReason.HERE, "the server has stopped"));
+                };
+        var _ = endpoint.loop().submit(stop).awaitUninterruptibly();
     }
 
     /// Closes all connections; waits until the thread has ended.

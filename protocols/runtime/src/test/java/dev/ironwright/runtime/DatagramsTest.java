@@ -159,7 +159,8 @@ final class DatagramsTest {
                 Optional.empty(),
                 Optional.empty(),
                 Map.of(),
-                ClusterConfiguration.Access.UNRESTRICTED);
+                ClusterConfiguration.Access.UNRESTRICTED,
+                Optional.empty());
     }
 
     /// The system picks a UDP port even if a TCP socket has that number, so TCP picks it here.

@@ -62,7 +62,7 @@ class HostLoopTest {
     }
 
     private void start(HostName name, long incarnation, Set<Long> admitted) throws IOException {
-        var options = new LoopOptions(10, 10, 1 << 20, admitted, reports::add);
+        var options = new LoopOptions(10, 10, 1 << 20, admitted, reports::add, false);
         var setup = new HostSetup(code, name, names, Map.of());
         loops.put(
                 name,

@@ -108,7 +108,8 @@ public final class LocalCluster implements AutoCloseable {
                 Optional.empty(),
                 Map.of(),
                 new ClusterConfiguration.Access(
-                        certificate.isPresent(), Set.of(), certificate.isPresent()));
+                        certificate.isPresent(), Set.of(), certificate.isPresent()),
+                Optional.empty());
     }
 
     RunningServer running(int index) {

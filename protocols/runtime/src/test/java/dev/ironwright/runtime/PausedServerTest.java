@@ -37,7 +37,8 @@ class PausedServerTest {
                 Optional.empty(),
                 Optional.empty(),
                 Map.of(),
-                ClusterConfiguration.Access.UNRESTRICTED);
+                ClusterConfiguration.Access.UNRESTRICTED,
+                Optional.empty());
     }
 
     private List<String> startRecording(TcpTransport transport) {

@@ -82,6 +82,7 @@ final class ServerConnectionsRetirementTest {
                 Optional.empty(),
                 Optional.empty(),
                 Map.of(),
-                ClusterConfiguration.Access.UNRESTRICTED);
+                ClusterConfiguration.Access.UNRESTRICTED,
+                Optional.empty());
     }
 }

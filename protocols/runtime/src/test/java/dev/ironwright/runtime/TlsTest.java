@@ -138,7 +138,8 @@ final class TlsTest {
                             Optional.of(0),
                             base.healthAddress(),
                             base.timers(),
-                            base.access());
+                            base.access(),
+                            base.predecessor());
             var log = new ServerLog(cluster.server(0), InstantSource.system(), lines::add);
             try (var _ = RedisListener.open(ECHO, cluster.server(0), configuration, log)) {
                 int port = Integer.parseInt(lines.getFirst().replaceFirst(".* on port ", ""));

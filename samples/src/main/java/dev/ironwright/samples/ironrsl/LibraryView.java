@@ -29,6 +29,14 @@ public final class LibraryView {
         return replica.executor().app().isRead(request);
     }
 
+    /// Returns the number of a client's newest executed request, and its reply.
+    static Optional<Map.Entry<Long, String>> newestReply(Replica replica, HostId client) {
+        return replica.executor()
+                .app()
+                .newestReply(client)
+                .map(it -> Map.entry(it.seqno(), it.reply()));
+    }
+
     /// Returns the number of each client's newest executed request, if replicas remember those.
     static Optional<Map<HostId, Long>> executedRequests(
             Replica replica, IntPredicate startsElections) {

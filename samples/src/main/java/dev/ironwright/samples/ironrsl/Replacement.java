@@ -68,6 +68,20 @@ public final class Replacement {
                         .with(Replica::proposer, proposer));
     }
 
+    /// Returns a replica of a new group, whose initial state is the most advanced of the old group.
+    /// A replica replies only after it has executed a request, so that state has every
+    /// acknowledged one.
+    public static Optional<Replica> resize(
+            Replica initial, Map<HostId, Replica> replicas, Local at) {
+        var source = replicas.values().iterator().next().executor();
+        for (var replica : replicas.values()) {
+            if (replica.executor().opsComplete() > source.opsComplete()) {
+                source = replica.executor();
+            }
+        }
+        return Optional.of(initial.with(Replica::executor, Executor.initial(source.app())));
+    }
+
     /// Returns the newest vote per log index, from the surviving acceptors and learners.
     private static Map<Long, Vote> newestVotes(Map<HostId, Replica> survivors) {
         var votes = new TreeMap<Long, Vote>();

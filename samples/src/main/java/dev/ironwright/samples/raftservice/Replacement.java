@@ -3,6 +3,7 @@ package dev.ironwright.samples.raftservice;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Local;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -49,5 +50,21 @@ public final class Replacement {
                         .voteFor(at.self())
                         .with(Server::log, mostUpToDateServer.log())
                         .with(Server::store, mostUpToDateServer.store()));
+    }
+
+    /// Returns a follower of a new cluster, whose log starts after the most advanced store. A
+    /// leader replies only after it has applied a request, so that store has every acknowledged one.
+    public static Optional<Server> resize(Server initial, Map<HostId, Server> servers, Local at) {
+        var source = initial;
+        for (var server : servers.values()) {
+            if (server.commitIndex() > source.commitIndex()) source = server;
+        }
+        long index = source.commitIndex();
+        var members = new Configuration(index, initial.log().configuration().members());
+        var log = new Log(index, source.log().termAt(index), List.of(), List.of(members));
+        return Optional.of(
+                initial.updateTerm(source.term())
+                        .with(Server::log, log)
+                        .with(Server::store, source.store()));
     }
 }

@@ -21,7 +21,7 @@ record ServerLimits(Instance instance) {
         var setup = instance.setup();
         var roles = setup.roles().stream().filter(it -> !setup.isOutside(it.state())).toList();
         var limits = new ArrayList<String>();
-        limits.add("change their list of hosts, or be upgraded one at a time");
+        limits.add(reconfigurationLimit(roles.size()));
         boolean hasPeers = roles.stream().mapToInt(Setup.Role::hosts).sum() > 1;
         for (var role : roles) {
             var limit =
@@ -50,6 +50,16 @@ record ServerLimits(Instance instance) {
         }
         undeliveredRetries().ifPresent(limits::add);
         return limits;
+    }
+
+    private String reconfigurationLimit(int roleCount) {
+        if (roleCount > 1 || !declares("resize")) {
+            return "change their list of hosts, or be upgraded one at a time";
+        }
+        return instance.model().type().getAnnotation(Replicated.class).library() == void.class
+                ? "change their list of hosts without a stop, or be upgraded one at a time"
+                : "change their list of hosts without a stop, unless they run a service or the"
+                        + " store; only a service can be upgraded one server at a time";
     }
 
     private Optional<String> undeliveredRetries() {

@@ -112,7 +112,7 @@ record DirectoryIdentity(long incarnation, Map<String, String> properties) {
             if (name.equals("servers")
                     && !Objects.equals(storedProperties.get(name), expectedProperties.get(name))) {
                 throw new IOException(
-                        "the cluster was created with the servers %s, but the configuration lists %s. The list is fixed; restore its host lines."
+                        "the cluster was created with the servers %s, but the configuration lists %s. The list is fixed; restore its host lines. To change it, see \"Adding and removing members\" in the manual."
                                 .formatted(
                                         storedProperties.get(name), expectedProperties.get(name)));
             }

@@ -233,7 +233,8 @@ public final class DiskJournal implements Journal {
         lastSnapshotBytes = recovery.snapshotBytes();
         try {
             previousVersion.clearUnchanged();
-            if (changesCode) {
+            // The snapshot may have shown that an upgrade entry has led to this code.
+            if (!replay.isOwnCode(stored)) {
                 previousVersion.keep(stored, recovery.wholeState());
             }
             startJournal(migration);

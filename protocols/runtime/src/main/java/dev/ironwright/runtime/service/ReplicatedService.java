@@ -4,15 +4,20 @@ import dev.ironwright.runtime.BadConfigurationException;
 import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.ClusterConfiguration;
 import dev.ironwright.runtime.EmbeddedNode;
+import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.Server;
+import dev.ironwright.runtime.internal.host.CodeDigest;
 import dev.ironwright.runtime.internal.machine.MachineAdapter;
 import dev.ironwright.runtime.internal.machine.MachineBinding;
 import dev.ironwright.runtime.internal.machine.MachineLoader;
+import dev.ironwright.runtime.internal.machine.MachineVersions;
+import dev.ironwright.runtime.internal.machine.MachineVersions.Version;
 import dev.ironwright.runtime.internal.machine.ServiceText;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -35,6 +40,8 @@ public final class ReplicatedService<M, C, R> {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
+    private final Export export;
+    private final MachineVersions versions;
     private final EmbeddedNode.View<?> view;
     private final Function<C, String> encoder;
     private final Function<String, R> decoder;
@@ -60,14 +67,15 @@ public final class ReplicatedService<M, C, R> {
                 Function<C, String> encoder,
                 Function<String, R> decoder) {
             return new ReplicatedService<>(
-                    load(binding),
+                    this,
+                    binding,
                     command ->
                             ServiceText.request(binding.commandVersion(), encoder.apply(command)),
                     reply -> decoder.apply(ServiceText.unescape(reply)));
         }
 
-        private EmbeddedNode.View<?> load(MachineBinding<?> binding) {
-            var loader = new MachineLoader(machineInterface, adapter, binding);
+        private EmbeddedNode.View<?> load(MachineVersions versions) {
+            var loader = new MachineLoader(machineInterface, adapter, versions);
             try {
                 var method = loader.loadClass(serviceClass.getName()).getDeclaredMethod("view");
                 method.setAccessible(true);
@@ -79,11 +87,60 @@ public final class ReplicatedService<M, C, R> {
         }
     }
 
+    @SuppressWarnings("unchecked") // The binding gets only the states that it has created.
     private ReplicatedService(
-            EmbeddedNode.View<?> view, Function<C, String> encoder, Function<String, R> decoder) {
-        this.view = view;
+            Export export,
+            MachineBinding<M> binding,
+            Function<C, String> encoder,
+            Function<String, R> decoder) {
+        this.export = export;
         this.encoder = encoder;
         this.decoder = decoder;
+        versions =
+                new MachineVersions(
+                        List.of(
+                                new Version(
+                                        (MachineBinding<Object>) binding,
+                                        this::code,
+                                        it -> CodeDigest.of(it.getClass()).machine())));
+        view = export.load(versions);
+    }
+
+    private ReplicatedService(Version previous, ReplicatedService<M, C, R> next) {
+        export = next.export;
+        encoder = next.encoder;
+        decoder = next.decoder;
+        versions = new MachineVersions(List.of(previous, next.latest()));
+        view = export.load(versions);
+    }
+
+    private HostCode code() {
+        return view.code();
+    }
+
+    private Version latest() {
+        return versions.versions().getLast();
+    }
+
+    /// Returns a service whose replicas run the previous machine until an
+    /// [upgrade][ServiceNode#upgrade] replaces it with this one. Until then, they work together
+    /// with replicas that have only the previous machine.
+    ///
+    /// @param previous the service as the cluster runs it, with the same classes and initial state
+    /// @throws IllegalArgumentException if either service already has two machines, or if they
+    ///     have the same one
+    public ReplicatedService<M, C, R> upgradingFrom(ReplicatedService<?, ?, ?> previous) {
+        if (versions.versions().size() > 1 || previous.versions.versions().size() > 1) {
+            throw new IllegalArgumentException(
+                    "a service can have only two machines; complete the earlier upgrade, and remove"
+                            + " its previous machine");
+        }
+        if (latest().digest().equals(previous.latest().digest())) {
+            throw new IllegalArgumentException(
+                    "both services have the same machine; keep the previous class unchanged, and"
+                            + " write the new machine as another class");
+        }
+        return new ReplicatedService<>(previous.latest(), this);
     }
 
     /// Recovers and starts a replica, such as `replica0`. It logs to standard error.

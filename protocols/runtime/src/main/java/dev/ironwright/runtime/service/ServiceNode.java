@@ -1,9 +1,13 @@
 package dev.ironwright.runtime.service;
 
+import dev.ironwright.runtime.BadConfigurationException;
 import dev.ironwright.runtime.EmbeddedNode;
+import dev.ironwright.runtime.internal.machine.MachineAdapter;
 import dev.ironwright.runtime.internal.machine.MachineFinder;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -23,6 +27,9 @@ public final class ServiceNode<M, C, R> implements AutoCloseable {
     private final EmbeddedNode<Record> node;
     private final ServiceClient<C, R> client;
 
+    /// The last state of the protocol that was read, and its machine, which may be a conversion.
+    private final AtomicReference<Map.Entry<Object, Object>> lastRead = new AtomicReference<>();
+
     ServiceNode(EmbeddedNode<Record> node, ServiceClient<C, R> client) {
         this.node = node;
         this.client = client;
@@ -40,13 +47,23 @@ public final class ServiceNode<M, C, R> implements AutoCloseable {
 
     /// Returns this replica's latest durable state, without a copy. It may lack commands that have
     /// completed, even this node's, so submit a command for a consistent read.
+    ///
+    /// Before an [#upgrade], it converts each state of the previous machine that it returns.
     public M machine() {
         return machineIn(node.state());
     }
 
-    @SuppressWarnings("unchecked") // The service's binding has created the machine.
+    // The service's binding has created the machine, and equals() would read all of it.
+    @SuppressWarnings({"unchecked", "ReferenceEquality"})
     private M machineIn(Record state) {
-        return (M) MachineFinder.findIn(state).getFirst().unwrapped();
+        var machine = MachineFinder.findIn(state).getFirst();
+        var adapter = (MachineAdapter) machine.value();
+        var read = lastRead.get();
+        if (read == null || read.getKey() != machine.unwrapped()) {
+            read = Map.entry(machine.unwrapped(), adapter.versions().asLatest(adapter.state()));
+            lastRead.set(read);
+        }
+        return (M) read.getValue();
     }
 
     /// Adds a listener for durable changes of the machine.
@@ -72,6 +89,22 @@ public final class ServiceNode<M, C, R> implements AutoCloseable {
     public EmbeddedNode.Subscription onLeadership(
             Consumer<? super EmbeddedNode.Leadership> listener) {
         return node.onLeadership(listener);
+    }
+
+    /// Makes the cluster replace the [previous][ReplicatedService#upgradingFrom] machine, as the
+    /// command `upgrade` does. It has no effect if that has happened.
+    ///
+    /// @throws IOException if a replica lacks the new machine or is down, or the migration fails
+    public void upgrade() throws IOException, InterruptedException {
+        node.upgrade();
+    }
+
+    /// Moves the service to the servers of another configuration, as the command `move` does.
+    ///
+    /// @throws IOException if one of those servers is not ready, or the move did not finish
+    public void moveTo(Path configFile)
+            throws BadConfigurationException, IOException, InterruptedException {
+        node.moveTo(configFile);
     }
 
     /// Returns whether this node is part of a serving cluster.

@@ -136,6 +136,15 @@ record NodeFile(HostAdapterFile adapter) {
             }
             """;
 
+    private static final String LIBRARY_MOVE_METHOD =
+            """
+            /// Moves the key-value store to the servers of another configuration, as the command
+            /// `move` does.
+            public void moveTo(@Path@ configFile) throws @BadConfigurationException@, @IOException@, java.lang.InterruptedException {
+                node.moveTo(configFile);
+            }
+            """;
+
     private static final String CALL_METHOD =
             """
             private @CompletableFuture@<@Step@> call(byte[] action) {
@@ -178,7 +187,7 @@ record NodeFile(HostAdapterFile adapter) {
         rules().ifPresent(_ -> members.add(leadershipMembers()));
         rules().filter(_ -> hasTerm()).ifPresent(rules -> members.add(termMethod(rules)));
         var service = LibraryFiles.of(adapter).map(LibraryFiles::serviceName);
-        service.ifPresent(_ -> members.add(LIBRARY_TERM_METHOD));
+        service.ifPresent(_ -> members.addAll(List.of(LIBRARY_TERM_METHOD, LIBRARY_MOVE_METHOD)));
         // An action keeps this name, because applications already call it.
         if (adapter.applicationActions().stream()
                 .noneMatch(it -> methodName(it).equals("health"))) {

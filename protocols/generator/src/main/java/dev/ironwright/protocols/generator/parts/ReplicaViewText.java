@@ -1,6 +1,7 @@
 package dev.ironwright.protocols.generator.parts;
 
 import dev.ironwright.protocols.Clients;
+import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Replicated;
 import dev.ironwright.protocols.generator.source.Ungeneratable;
 
@@ -8,6 +9,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -33,8 +35,8 @@ final class ReplicaViewText {
                     return @Rules@.isLeader(value()@local@);
                 }
             @members@@health@
-            @rebuild@\
-            }\
+            @rebuild@@resize@\
+            }@encodeResized@\
             """;
 
     private static final String REBUILD_METHOD_TEMPLATE =
@@ -58,6 +60,36 @@ final class ReplicaViewText {
                 public Optional<byte[]> rebuild(Map<@runtime@HostName, @runtime@ReplicaView> survivors) {
                     return Optional.empty();
                 }
+            """;
+
+    /// The code digest omits these methods, provided that they have no lambda and use no new class.
+    private static final String RESIZE_METHOD_TEMPLATE =
+            """
+
+                @Override
+                public boolean canResize() {
+                    return true;
+                }
+
+                @Override
+                public Optional<java.util.function.Supplier<byte[]>> resize(Map<@runtime@HostName, @runtime@ReplicaView> servers) {
+                    var states = new TreeMap<@HostId@, @State@>();
+                    for (var server : servers.entrySet()) {
+                        states.put(new @HostId@(server.getKey().role(), server.getKey().index()), ((OperatorView) server.getValue()).value());
+                    }
+                    var saved = @Rules@.resize(value(), states, at).orElse(null);
+                    return saved == null ? Optional.empty() : Optional.of(encodeResized(new Saved(@saved@)));
+                }
+            """;
+
+    /// For a direct call from the inner class, javac would add a method that the digest includes.
+    private static final String ENCODE_RESIZED_METHOD =
+            """
+
+
+            private java.util.function.Supplier<byte[]> encodeResized(Saved saved) {
+                return state(saved);
+            }\
             """;
 
     private static final String MEMBERS_METHOD_TEMPLATE =
@@ -136,6 +168,15 @@ final class ReplicaViewText {
                 }
             """;
 
+    private static final String NEWEST_REPLY_METHOD_TEMPLATE =
+            """
+
+                @Override
+                public Optional<Map.Entry<Long, String>> newestReply(@runtime@HostName client) {
+                    return @Library@.newestReply(value(), new @HostId@(client.role(), client.index()));
+                }
+            """;
+
     private ReplicaViewText() {}
 
     /// Forwards the optional health methods. A helper that only shares a name is ignored.
@@ -167,10 +208,28 @@ final class ReplicaViewText {
     /// Forwards the methods that check upgrades, which copies of earlier releases of IronRSL lack.
     private static String libraryMethodsCode(Class<?> library, HostAdapterFile adapterFile) {
         var names = Arrays.stream(library.getDeclaredMethods()).map(Method::getName).toList();
-        return names.containsAll(List.of("executedRequests", "votedRequests"))
-                ? LIBRARY_METHODS_TEMPLATE.replace(
-                        "@Library@", adapterFile.layout().shortName(library))
-                : "";
+        if (!names.containsAll(List.of("executedRequests", "votedRequests"))) {
+            return "";
+        }
+        var newestReply = names.contains("newestReply") ? NEWEST_REPLY_METHOD_TEMPLATE : "";
+        return (LIBRARY_METHODS_TEMPLATE + newestReply)
+                .replace("@Library@", adapterFile.layout().shortName(library));
+    }
+
+    /// Returns whether the class has the method `resize`. A helper that only shares its name is ignored.
+    private static boolean canResize(Class<?> rulesClass, HostAdapterFile adapterFile) {
+        var parameters = List.of(adapterFile.role().state().type(), Map.class, Local.class);
+        boolean canResize =
+                Arrays.stream(rulesClass.getDeclaredMethods())
+                        .filter(method -> method.getName().equals("resize"))
+                        .anyMatch(method -> List.of(method.getParameterTypes()).equals(parameters));
+        if (canResize && !adapterFile.inboxMessageTypes().isEmpty()) {
+            throw new Ungeneratable(
+                    "@Replicated cannot resize hosts with ReadInbox actions; remove the method"
+                            + " resize from "
+                            + rulesClass.getSimpleName());
+        }
+        return canResize;
     }
 
     /// Returns the method that recognizes `add INDEX` and `remove INDEX`, if the model's requests
@@ -243,11 +302,14 @@ final class ReplicaViewText {
                             + " rebuild from "
                             + replicationRulesClass.getSimpleName());
         }
+        boolean canResize = canResize(replicationRulesClass, adapterFile);
         return Optional.of(
                 REPLICA_VIEW_TEMPLATE
                         .replace(
                                 "@rebuild@",
                                 canRebuild ? REBUILD_METHOD_TEMPLATE : NO_REBUILD_TEMPLATE)
+                        .replace("@resize@", canResize ? RESIZE_METHOD_TEMPLATE : "")
+                        .replace("@encodeResized@", canResize ? ENCODE_RESIZED_METHOD : "")
                         .replace(
                                 "@members@",
                                 methodNames.contains("members")

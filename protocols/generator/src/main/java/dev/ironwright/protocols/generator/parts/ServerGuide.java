@@ -175,10 +175,20 @@ record ServerGuide(
         if (hasReplicationMethod("rebuild")) {
             rows.add("| `replace SERVER` | rebuilds a server that has lost its data |");
         }
+        if (isLibrary()) {
+            rows.add(
+                    "| `move FILE` | moves a running service or key-value store to the servers that"
+                            + " FILE lists |");
+        }
         if (hasReplicationMethod("members")) {
             rows.add("| `add SERVER`, `remove SERVER` | changes the voting members |");
         }
         return rows;
+    }
+
+    private boolean isLibrary() {
+        var replicated = instance.model().type().getAnnotation(Replicated.class);
+        return replicated != null && replicated.library() != void.class;
     }
 
     private String clientSection() {

@@ -37,6 +37,7 @@ public final class ClusterConfigReader {
                     "data",
                     "log",
                     "open",
+                    "predecessor",
                     "redis",
                     "status",
                     "status.values",
@@ -102,7 +103,8 @@ public final class ClusterConfigReader {
                 readRedisPort(),
                 readHealthAddress(),
                 timers,
-                readAccess(certificates.isPresent()));
+                readAccess(certificates.isPresent()),
+                file.readPath("predecessor"));
     }
 
     /// Returns the parent of the data directories, or empty for `data = none`.

@@ -4,6 +4,11 @@ import dev.ironwright.runtime.Counters;
 import dev.ironwright.runtime.Counters.Count;
 import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.HostName;
+import dev.ironwright.runtime.RequestFailedException;
+import dev.ironwright.runtime.internal.json.RecordType;
+import dev.ironwright.runtime.internal.machine.Fields;
+import dev.ironwright.runtime.internal.machine.MachineLoader;
+import dev.ironwright.runtime.internal.machine.MachineVersions;
 import dev.ironwright.runtime.internal.status.ServerLog;
 import dev.ironwright.runtime.internal.status.WarningSink;
 
@@ -48,6 +53,7 @@ public final class ActionFailures implements Host.Supervisor {
     private final Consumer<String> log;
     private final Map<String, Long> loggedAtMillis = new HashMap<>();
     private final StateQuota quota;
+    private final boolean isService;
     private String lastAction = "";
     private long problemUntilMillis;
 
@@ -56,6 +62,7 @@ public final class ActionFailures implements Host.Supervisor {
         this.counters = counters;
         this.log = log;
         quota = new StateQuota(host, log);
+        isService = MachineLoader.versionsOf(host.setup().code().getClass()).isPresent();
     }
 
     /// Call it in each turn.
@@ -65,12 +72,24 @@ public final class ActionFailures implements Host.Supervisor {
 
     @Override
     public void onQueued(Object request) {
-        quota.admit(request);
+        if (!isService && !quota.isEnabled()) {
+            return;
+        }
+        for (var component : RecordType.of(request.getClass()).components()) {
+            if (Fields.read(component.field(), request) instanceof String text) {
+                if (isService && text.startsWith(MachineVersions.UPGRADE_PREFIX)) {
+                    throw new RequestFailedException(
+                            "this request is reserved; use the command upgrade");
+                }
+                quota.admit(text);
+                return;
+            }
+        }
     }
 
     @Override
     public boolean isClient(HostName sender) {
-        return host.peer(sender) == null;
+        return host.peer(sender) == null && !sender.equals(OperatorRequests.OPERATOR);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.ironwright.runtime.internal.host;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.internal.status.ServerLog;
 
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,8 @@ import java.util.stream.Collectors;
 /// - a server that has data accepts it; or
 /// - the operator creates the cluster.
 ///
-/// A server with data never waits, unless most servers belong to another cluster.
+/// A server with data never waits, unless most servers belong to another cluster. One that is to
+/// continue another cluster waits only for that cluster's state; see [Succession].
 public final class ClusterFormation {
 
     /// Marks a waiting server's data. It is stored in place of the server's own incarnation, which
@@ -38,6 +40,7 @@ public final class ClusterFormation {
 
     private boolean hasRecoveredData;
     private boolean hasJoined;
+    private boolean hasPredecessor;
     private boolean isOutnumbered;
     private long logAtMillis = -1;
 
@@ -52,7 +55,34 @@ public final class ClusterFormation {
 
     /// Returns whether this server belongs to no cluster yet.
     public boolean isWaiting() {
-        return !hasJoined && host.peers().size() > 1 && (!hasRecoveredData || isMarked());
+        return !hasJoined
+                && (host.peers().size() > 1 || hasPredecessor)
+                && (!hasRecoveredData || isMarked());
+    }
+
+    /// Declares that this cluster continues another. Call it before the recovery.
+    public void expectPredecessor() {
+        hasPredecessor = true;
+    }
+
+    /// Returns whether this server waits for the state of its predecessor.
+    public boolean awaitsPredecessor() {
+        return hasPredecessor && isWaiting();
+    }
+
+    /// Returns whether a snapshot is from a time when this server waited for its predecessor.
+    boolean awaitedPredecessorIn(byte[] snapshot) throws IOException {
+        return hasPredecessor
+                && HostSnapshot.parse(snapshot, host.peers().size())
+                                .peerStates()
+                                .get(host.selfPeer().serverIndex)
+                                .incarnation()
+                        == WAITING_MARK;
+    }
+
+    void joinAsSuccessor() {
+        hasPredecessor = false;
+        join();
     }
 
     private boolean isMarked() {
@@ -86,6 +116,7 @@ public final class ClusterFormation {
 
     /// Ends the wait, if there is one.
     public void join() {
+        assert !awaitsPredecessor() : "an empty state would replace that of the predecessor";
         if (isMarked()) {
             host.recordIncarnation(host.selfPeer(), 0);
         }
@@ -118,6 +149,9 @@ public final class ClusterFormation {
 
     /// Returns why the host may take no step, if it may not.
     public Optional<String> problem() {
+        if (awaitsPredecessor()) {
+            return Optional.of("waits for a move");
+        }
         if (isWaiting()) {
             return Optional.of("new cluster waits for " + unmetPeers());
         }
@@ -135,7 +169,7 @@ public final class ClusterFormation {
     public void logLongWait(Consumer<String> log) {
         if (logAtMillis < 0) {
             logAtMillis = host.timeMillis + LOG_DELAY_MILLIS;
-        } else if (isWaiting() && logAtMillis <= host.timeMillis) {
+        } else if (isWaiting() && !hasPredecessor && logAtMillis <= host.timeMillis) {
             logAtMillis = Long.MAX_VALUE;
             ServerLog.info(
                     log,

@@ -210,6 +210,13 @@ public final class ClusterTime {
                 : Optional.empty();
     }
 
+    /// Returns whether this server and a peer have agreed on different bases.
+    boolean hasOtherTermBase(Map<String, String> peerSettings) {
+        return restoration.isAgreed()
+                && Boolean.parseBoolean(peerSettings.getOrDefault(AGREED_KEY, "true"))
+                && numberIn(peerSettings, TERM_BASE_KEY) != restoration.termBase();
+    }
+
     /// Whoever has met all servers knows the highest base, so all agree on the same one.
     void onPeerAccepted(Peer peer, Map<String, String> peerSettings) {
         if (restoration.isAgreed()) {

@@ -31,6 +31,11 @@ public record CodeDigest(String model, String machine) {
                 : Optional.empty();
     }
 
+    /// Returns the digest of a generated server class.
+    public static CodeDigest of(Class<?> serverClass) {
+        return DIGESTS.get(serverClass);
+    }
+
     /// Returns the digest in the properties of a data directory or a backup, if there is one.
     static Optional<CodeDigest> in(Map<String, String> properties) {
         var words = List.of(properties.getOrDefault(IdentityKeys.CODE_PARTS, "").split(" ", -1));
@@ -40,6 +45,12 @@ public record CodeDigest(String model, String machine) {
                         && words.get(0).equals(VERSION)
                         && words.get(1).equals(properties.get(IdentityKeys.CODE_DIGEST));
         return isValid ? Optional.of(new CodeDigest(words.get(2), words.get(3))) : Optional.empty();
+    }
+
+    /// Returns whether the properties of a directory name the model of some code.
+    public static boolean hasSameModel(Map<String, String> properties, HostCode code) {
+        var model = of(code).map(CodeDigest::model);
+        return model.isPresent() && model.equals(in(properties).map(CodeDigest::model));
     }
 
     /// Adds this digest to properties that have the [ReleasedDigest] of the same code.

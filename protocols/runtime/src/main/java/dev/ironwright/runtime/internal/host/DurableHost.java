@@ -59,6 +59,7 @@ public final class DurableHost {
     private boolean hasRequestFailed;
 
     private Timers timers = new Timers(List.of(), 0);
+    private Consumer<String> stepListener = _ -> {};
 
     /// Whether running the host's actions might let it accept a packet that it just skipped.
     private boolean mayHaveEnabledActions;
@@ -70,6 +71,7 @@ public final class DurableHost {
     public final ReplayDigests digests = new ReplayDigests();
     public final MachineMonitor machines = new MachineMonitor(this);
     public final SpareMonitor spare = new SpareMonitor(this);
+    public final Succession succession = new Succession(this);
     public final ClusterTime time;
     public final ClusterFormation formation = new ClusterFormation(this);
     public Host host;
@@ -132,6 +134,19 @@ public final class DurableHost {
                 .appendRecord(JournalRecordType.INITIAL_CHOICE, timeMillis)
                 .putVarLong(variant);
         InitialChoice.withVariant(variant, () -> reset(journalSetup));
+    }
+
+    /// Replaces a host that has taken no step with one that continues another cluster.
+    ///
+    /// @param state the encoding of the new host
+    void startInState(Host newHost, byte[] state) {
+        journalBuffer.appendRecord(JournalRecordType.ADOPTED, timeMillis).putBytes(state);
+        host = newHost;
+        host.reportActionsTo(stepListener);
+        // Otherwise each would encode the state once to find that it is too large, while clients
+        // wait.
+        digests.expectStateSize(state.length);
+        machines.expectStateSize(state.length);
     }
 
     public HostSetup setup() {
@@ -339,11 +354,12 @@ public final class DurableHost {
     /// @param actionListener receives the action of each step
     public void startTimers(Timers newTimers, Consumer<String> actionListener) {
         timers = newTimers;
-        host.reportActionsTo(
+        stepListener =
                 actionListener
                         .andThen(newTimers::onStep)
                         .andThen(time::onStep)
-                        .andThen(halt::onStep));
+                        .andThen(halt::onStep);
+        host.reportActionsTo(stepListener);
         line.open();
     }
 
@@ -370,6 +386,9 @@ public final class DurableHost {
     }
 
     boolean runActionRound(Map<String, Boolean> timerStates) {
+        if (succession.successor().isPresent()) {
+            return false; // The next round could execute the entry after the seal.
+        }
         halt.beginRound();
         boolean tookStep =
                 host.act(time.beginStep(), without(halt.suspendedActions(), timerStates));

@@ -2,10 +2,12 @@ package dev.ironwright.runtime.internal.host;
 
 import dev.ironwright.runtime.HostStoppedException;
 import dev.ironwright.runtime.LoopOptions;
+import dev.ironwright.runtime.internal.schema.IdentityKeys;
 import dev.ironwright.runtime.internal.status.ServerLog;
 import dev.ironwright.runtime.internal.status.WarningSink;
 
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -134,6 +136,11 @@ public final class Handshake {
         }
         boolean completesHandshake = !isComplete;
         if (completesHandshake) {
+            // Until a successor has its state, it cannot tell whether it is compatible.
+            if (host.formation.awaitsPredecessor() || hello.profile().awaitsPredecessor()) {
+                checkOwnDataLoss(hello);
+                return false;
+            }
             if (!isPeerCompatible(hello) || keepsWaitingAfter(hello)) {
                 return false;
             }
@@ -173,6 +180,7 @@ public final class Handshake {
                 peer.isFromOtherCluster
                         ? Optional.of(OTHER_CLUSTER)
                         : profile.findIncompatibility(hello.profile(), host.setup().code())
+                                .map(reason -> reason + machineAdvice(profile, hello))
                                 .or(() -> findUpgradeConflict(profile, hello))
                                 .or(() -> host.time.findEpochConflict(hello.profile().settings()));
         var kind =
@@ -183,12 +191,28 @@ public final class Handshake {
         return rejectionReason.isEmpty() && host.time.hasSameEpoch(hello.profile().settings());
     }
 
+    /// An operator who restarts a service one server at a time must not continue with this jar.
+    private String machineAdvice(PeerProfile profile, Hello hello) {
+        var key = IdentityKeys.CODE_DIGEST;
+        return MachineMonitor.serviceIn(host.host).isEmpty()
+                        || Objects.equals(
+                                profile.settings().get(key), hello.profile().settings().get(key))
+                ? ""
+                : " To change the machine one server at a time, the new jar must call"
+                        + " upgradingFrom; see \"Upgrading a running service\" in the manual.";
+    }
+
     /// A wiped directory has forgotten its upgrades too. That is left to the checks for lost data,
     /// which name the cause and stop the wiped server.
     private Optional<String> findUpgradeConflict(PeerProfile profile, Hello hello) {
         boolean hasSameRole = peer.name.role().equals(host.selfPeer().name.role());
         if (isOwnDirectoryUnexpected(hello) || isPeerDirectoryUnexpected(hello)) {
             return Optional.empty();
+        }
+        if (host.time.hasOtherTermBase(hello.profile().settings())) {
+            return Optional.of(
+                    "only one of the two servers has the state of a predecessor. Start a server"
+                            + " that has no data with the line predecessor in its configuration.");
         }
         var conflict = profile.findUpgradeConflict(hello.profile(), hasSameRole);
         var peerBaseline = UpgradeBaseline.in(hello.profile().settings());

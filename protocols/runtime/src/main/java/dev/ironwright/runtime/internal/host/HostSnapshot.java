@@ -49,6 +49,11 @@ public record HostSnapshot(
         }
     }
 
+    HostSnapshot withHostState(Supplier<byte[]> state) {
+        return new HostSnapshot(
+                timeMillis, sentMessageCount, state, deferredPackets, peerStates, trailer);
+    }
+
     public HostSnapshot withRestoration(Restoration restoration) {
         return new HostSnapshot(
                 timeMillis,

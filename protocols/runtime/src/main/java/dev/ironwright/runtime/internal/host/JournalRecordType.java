@@ -57,6 +57,9 @@ enum JournalRecordType {
 
     /// Server: a reset was queued for it.
     RESET_SENT(28),
+    /// State: the host, which had taken no step, continues its predecessor from this state.
+    ADOPTED(29),
+
     /// 4 bytes: the digest of the messages sent during this frame.
     OUTPUT_DIGEST(30),
     /// 4 bytes: the digest of the host's state.

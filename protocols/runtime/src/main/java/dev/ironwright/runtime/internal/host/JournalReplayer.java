@@ -32,6 +32,9 @@ final class JournalReplayer implements Journal.Replay {
     private Optional<Journal.Migration> previous = Optional.empty();
     private boolean isClockReset;
 
+    /// The properties as the directory has them. An upgrade entry may have replaced their machine.
+    private Map<String, String> directoryProperties = Map.of();
+
     /// The claims about this host against which its converted state could not be checked.
     private List<String> uncheckedClaims = List.of();
 
@@ -49,6 +52,7 @@ final class JournalReplayer implements Journal.Replay {
             Map<String, String> currentProperties,
             boolean forced)
             throws IOException {
+        directoryProperties = storedProperties;
         upgrade = new UpgradeCheck(setup, storedProperties, currentProperties, forced);
         upgrade.rejectUnsafeChanges();
         reading = upgrade.reading();
@@ -61,7 +65,9 @@ final class JournalReplayer implements Journal.Replay {
 
     @Override
     public boolean isOwnCode(Map<String, String> properties) {
-        return upgrade.isOwnCode(properties);
+        return properties.equals(directoryProperties)
+                ? !upgrade.hasCodeChanged()
+                : upgrade.isOwnCode(properties);
     }
 
     @Override
@@ -91,6 +97,7 @@ final class JournalReplayer implements Journal.Replay {
 
     @Override
     public Optional<Journal.Migration> finish() throws IOException {
+        requireKnownMachine();
         durableHost.time.finishRecovery(upgrade, isClockReset);
         var stored = upgrade.storedProperties();
         var properties = upgrade.propertiesToStore(durableHost, previous, isHalted);
@@ -111,7 +118,10 @@ final class JournalReplayer implements Journal.Replay {
         awaitPeersIfHalted();
         // The first step may hang again, and other code can start only from a snapshot.
         boolean needsSnapshot = isHalted && durableHost.lastReplayedChecksum >= 0;
-        if (properties.equals(stored) && !isClockReset && !upgrade.isForced() && !needsSnapshot) {
+        if (properties.equals(directoryProperties)
+                && !isClockReset
+                && !upgrade.isForced()
+                && !needsSnapshot) {
             return Optional.empty();
         }
         var format = MachineFormat.in(properties);
@@ -152,22 +162,57 @@ final class JournalReplayer implements Journal.Replay {
     @Override
     public void snapshot(byte[] snapshotBytes) throws IOException {
         durableHost.formation.onDataRecovered();
+        boolean isUnused =
+                upgrade.hasCodeChanged()
+                        && durableHost.formation.awaitedPredecessorIn(snapshotBytes);
         var converted =
-                new SnapshotConversion(setup, reading, upgrade.hasCodeChanged())
-                        .apply(snapshotBytes);
+                isUnused
+                        ? withInitialState(snapshotBytes)
+                        : new SnapshotConversion(setup, reading, upgrade.hasCodeChanged())
+                                .apply(snapshotBytes);
         MachineFormat.Reader restore =
                 () ->
                         runWithStoredHashOrder(
                                 () -> HostSnapshot.restoreInto(converted, durableHost, setup));
-        if (upgrade.hasCodeChanged()) {
-            MachineFormat.in(upgrade.storedProperties()).whileReading(restore);
+        if (upgrade.hasCodeChanged() && !isUnused) {
+            try {
+                MachineFormat.in(upgrade.storedProperties()).whileReading(restore);
+            } catch (IOException e) {
+                requireKnownMachine();
+                throw e;
+            }
         } else {
             restore.read();
         }
+        if (MachineMonitor.isUpgraded(durableHost.host)) {
+            upgrade = upgrade.withOwnMachine();
+            reading = upgrade.reading();
+        }
+        requireKnownMachine();
         if (!reading.changes().isEmpty() && !upgrade.isForced()) {
             checkConvertedState();
         }
         durableHost.journalBuffer().reset(durableHost.timeMillis);
+    }
+
+    /// The state of a server that waits for its predecessor is never used, so any code may start.
+    private byte[] withInitialState(byte[] snapshot) throws IOException {
+        return HostSnapshot.parse(snapshot, setup.hosts().size())
+                .withHostState(setup.start().state())
+                .encode();
+    }
+
+    /// Rejects a state that only an upgrade entry may convert, or that one has converted.
+    private void requireKnownMachine() throws IOException {
+        var missing = MachineMonitor.findMissing(durableHost.host);
+        if (missing.isPresent()) {
+            throw new IOException(
+                    "the cluster has been upgraded to the state machine %s, which this jar lacks. The data is unchanged. Start %s with a jar that has that machine."
+                            .formatted(missing.get(), setup.self()));
+        }
+        if (!durableHost.formation.awaitsPredecessor()) {
+            upgrade.requirePreviousMachine();
+        }
     }
 
     /// Checks and proofs begin in the initial state, so they do not cover a converted one.
@@ -186,10 +231,18 @@ final class JournalReplayer implements Journal.Replay {
     @Override
     public void changes(ByteBuffer journalRecords) throws IOException {
         durableHost.formation.onDataRecovered();
+        if (upgrade.hasCodeChanged()) {
+            requireKnownMachine();
+        }
         upgrade.checkReplayAllowed(reading);
         durableHost.host.supervise(new ActionFailures.DuringReplay(durableHost));
         durableHost.lastReplayedChecksum = JournalBuffer.checksum(journalRecords);
-        runWithStoredHashOrder(() -> replayRecords(new ByteReader(journalRecords)));
+        try {
+            runWithStoredHashOrder(() -> replayRecords(new ByteReader(journalRecords)));
+        } catch (IOException e) {
+            requireKnownMachine(); // That explains why a replay differs.
+            throw e;
+        }
     }
 
     private interface ReplayAction {
@@ -237,6 +290,7 @@ final class JournalReplayer implements Journal.Replay {
             case TIMED_ROUND -> replayTimedRound(in);
             case CALLED -> requireEqual(Optional.empty(), durableHost.call(in.readBytes()));
             case INITIAL_CHOICE -> replayInitialChoice(in.readVarInt());
+            case ADOPTED -> replayAdoption(in.readBytes());
             case INCARNATION_LEARNED -> durableHost.recordIncarnation(readPeer(in), in.readLong());
             case ADMITTED -> durableHost.admitIncarnation(readPeer(in), in.readLong());
             case ACKNOWLEDGED -> durableHost.acknowledge(readPeer(in), in.readVarLong());
@@ -262,6 +316,11 @@ final class JournalReplayer implements Journal.Replay {
 
     private void replayInitialChoice(int variant) {
         durableHost.startInVariant(variant, setup);
+        durableHost.host.supervise(new ActionFailures.DuringReplay(durableHost));
+    }
+
+    private void replayAdoption(byte[] state) throws IOException {
+        durableHost.startInState(setup.restore(state), state);
         durableHost.host.supervise(new ActionFailures.DuringReplay(durableHost));
     }
 

@@ -1,9 +1,13 @@
 package dev.ironwright.runtime.internal.host;
 
 import dev.ironwright.runtime.Host;
+import dev.ironwright.runtime.HostStoppedException;
 import dev.ironwright.runtime.internal.io.LargeStack;
 import dev.ironwright.runtime.internal.machine.Machine;
+import dev.ironwright.runtime.internal.machine.MachineAdapter;
 import dev.ironwright.runtime.internal.machine.MachineFinder;
+import dev.ironwright.runtime.internal.machine.MachineLoader;
+import dev.ironwright.runtime.internal.machine.MachineVersions;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -50,6 +54,7 @@ public final class MachineMonitor {
     private int earlySampleCount;
     private long spentNanos;
     private long nextSampleAtMillis;
+    private long checkedIndex;
 
     MachineMonitor(DurableHost host) {
         this.host = host;
@@ -60,6 +65,10 @@ public final class MachineMonitor {
         log = warningSink;
         isSampling = true;
         sample(false);
+    }
+
+    void expectStateSize(int bytes) {
+        isSampling &= bytes <= MAX_SAMPLED_CHARS;
     }
 
     /// Takes a sample if one is due. Call it after a turn's steps.
@@ -128,6 +137,41 @@ public final class MachineMonitor {
     /// Returns the machines in the host's state.
     List<Machine> current() {
         return host.host.stateRecord().map(MachineFinder::findIn).orElse(List.of());
+    }
+
+    /// Returns the machine in a host's state, if that is a service's.
+    public static Optional<MachineAdapter> serviceIn(Host host) {
+        if (MachineLoader.versionsOf(host.getClass()).isEmpty()) {
+            return Optional.empty();
+        }
+        var machines = MachineFinder.findIn(host.stateRecord().orElseThrow());
+        return machines.stream().findFirst().map(it -> (MachineAdapter) it.value());
+    }
+
+    /// Returns whether a host has passed an upgrade entry, whose machine this process has.
+    public static boolean isUpgraded(Host host) {
+        return serviceIn(host).filter(it -> MachineVersions.isUpgraded(it.state())).isPresent();
+    }
+
+    /// Returns the digest of the host's machine, if this process lacks that.
+    static Optional<String> findMissing(Host host) {
+        return serviceIn(host).flatMap(it -> MachineVersions.missingMachineOf(it.state()));
+    }
+
+    /// Stops a server that has reached an upgrade to a machine that it lacks. Call it after a
+    /// turn's steps, and before they are journaled.
+    public void stopIfMissing() {
+        long index = host.host.replicaView().map(it -> it.appliedIndex().orElse(0)).orElse(0L);
+        if (index == checkedIndex) {
+            return;
+        }
+        checkedIndex = index;
+        var missing = findMissing(host.host);
+        if (missing.isPresent()) {
+            throw new HostStoppedException(
+                    "the cluster has been upgraded to the state machine %s, which this jar lacks, so the server has stopped before that entry. Start it with the jar that has both machines."
+                            .formatted(missing.get()));
+        }
     }
 
     /// Returns whether later steps may change what the host's machines save.

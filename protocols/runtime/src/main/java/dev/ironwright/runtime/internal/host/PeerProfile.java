@@ -2,9 +2,12 @@ package dev.ironwright.runtime.internal.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.HostCode;
+import dev.ironwright.runtime.HostSetup;
 import dev.ironwright.runtime.internal.io.ByteReader;
 import dev.ironwright.runtime.internal.io.ByteWriter;
+import dev.ironwright.runtime.internal.io.TextDigest;
 import dev.ironwright.runtime.internal.schema.IdentityKeys;
 
 import java.io.IOException;
@@ -22,14 +25,13 @@ import java.util.TreeMap;
 /// @param settings the code digest, fixed parameters and state at the last upgrade
 public record PeerProfile(List<Long> memberIncarnations, Map<String, String> settings) {
 
+    private static final String AWAITS_PREDECESSOR_KEY = "awaits predecessor";
+
     static PeerProfile of(DurableHost host, long incarnation) {
-        var hostCode = host.setup().code();
-        var settings = new TreeMap<String, String>();
-        settings.put(IdentityKeys.CODE_DIGEST, hostCode.codeDigest());
-        var fixedParameters = host.setup().allParameters();
-        fixedParameters.keySet().removeAll(hostCode.tuningParameters());
-        fixedParameters.forEach(
-                (name, value) -> settings.put(IdentityKeys.PARAMETER_PREFIX + name, value));
+        var settings = sharedSettings(host.setup(), host.host);
+        if (host.formation.awaitsPredecessor()) {
+            settings.put(AWAITS_PREDECESSOR_KEY, "true");
+        }
         host.upgradeBaseline.addToSettings(settings);
         host.time.addToSettings(settings);
         return new PeerProfile(
@@ -39,6 +41,31 @@ public record PeerProfile(List<Long> memberIncarnations, Map<String, String> set
                                 .map(it -> it == host.selfPeer() ? incarnation : it.incarnation)
                                 .toList(),
                 settings);
+    }
+
+    /// Returns the code and the parameters that all servers of a cluster must share.
+    static Map<String, String> sharedSettings(HostSetup setup, Host host) {
+        var code = setup.code();
+        var settings = new TreeMap<String, String>();
+        // Replicas of a service share the machine that executed their first entry. Their log names
+        // the later ones, so one that lacks the next machine may vote until it reaches that entry.
+        settings.put(
+                IdentityKeys.CODE_DIGEST,
+                MachineMonitor.serviceIn(host)
+                        .map(it ->
+                                TextDigest.of(
+                                        CodeDigest.of(code.getClass()).model()
+                                                + it.versions().originOf(it.state())))
+                        .orElseGet(code::codeDigest));
+        var fixedParameters = setup.allParameters();
+        fixedParameters.keySet().removeAll(code.tuningParameters());
+        fixedParameters.forEach(
+                (name, value) -> settings.put(IdentityKeys.PARAMETER_PREFIX + name, value));
+        return settings;
+    }
+
+    boolean awaitsPredecessor() {
+        return settings.containsKey(AWAITS_PREDECESSOR_KEY);
     }
 
     /// Returns true if both servers have joined clusters, and these have no member in common.
@@ -64,9 +91,14 @@ public record PeerProfile(List<Long> memberIncarnations, Map<String, String> set
 
     /// Returns the reason why the other server is incompatible, if it is.
     Optional<String> findIncompatibility(PeerProfile otherProfile, HostCode code) {
+        return findDifference(settings, otherProfile.settings, code);
+    }
+
+    static Optional<String> findDifference(
+            Map<String, String> settings, Map<String, String> otherSettings, HostCode code) {
         for (var setting : settings.entrySet()) {
             var key = setting.getKey();
-            var otherValue = otherProfile.settings.getOrDefault(key, setting.getValue());
+            var otherValue = otherSettings.getOrDefault(key, setting.getValue());
             if (!UpgradeBaseline.isKey(key)
                     && !ClusterTime.isKey(key)
                     && !UpgradeCheck.isSameValue(code, key, otherValue, setting.getValue())) {

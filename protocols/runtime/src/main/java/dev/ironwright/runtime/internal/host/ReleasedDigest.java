@@ -90,12 +90,17 @@ public final class ReleasedDigest {
         private static final Set<String> NODE_METHODS =
                 Set.of(
                         "keepOpenAtExit()V",
+                        "moveTo(Ljava/nio/file/Path;)V",
                         "leaderTerm()Ljava/util/OptionalLong;",
                         "health()" + NODE + "$Health;");
 
         private static final String APPLIED_STATE = "appliedState";
         private static final Set<String> REQUEST_LISTS =
-                Set.of("executedRequests", "votedRequests");
+                Set.of("executedRequests", "votedRequests", "newestReply");
+        private static final Pattern RESIZE_METHOD =
+                Pattern.compile(
+                        "resize\\(L[^;]+;Ljava/util/Map;L[^;]+Local;\\)Ljava/util/Optional;"
+                                + "|encodeResized\\(L[^;]+Saved;\\)Ljava/util/function/Supplier;");
         private static final Pattern LIST_CLASS =
                 Pattern.compile(".*/runtime/(Host)?PersistentList");
         private static final Pattern PARAMETERS_CLASS =
@@ -104,7 +109,7 @@ public final class ReleasedDigest {
 
         @Override
         public boolean includes(MethodModel method) {
-            return isNodeMethod(method) || comparesReplicas(method);
+            return isNodeMethod(method) || comparesReplicas(method) || resizes(method);
         }
 
         @Override
@@ -151,6 +156,13 @@ public final class ReleasedDigest {
             }
             return (name.equals(APPLIED_STATE) || REQUEST_LISTS.contains(name))
                     && isReplicaView(method.parent().orElseThrow());
+        }
+
+        private static boolean resizes(MethodModel method) {
+            var name = method.methodName().stringValue();
+            return RESIZE_METHOD.matcher(name + method.methodType().stringValue()).matches()
+                    || (name.matches("resize|canResize")
+                            && isReplicaView(method.parent().orElseThrow()));
         }
 
         private static Set<String> classesOnlyUsedToCompare(ClassModel type) {

@@ -41,6 +41,10 @@ public final class ReplayDigests {
         return LargeStack.call(host.state()::get);
     }
 
+    void expectStateSize(int bytes) {
+        lastStateSizeBytes = bytes;
+    }
+
     /// Stops hashing messages, for a host that has no journal to replay.
     public void ignoreOutput() {
         digestsOutput = false;

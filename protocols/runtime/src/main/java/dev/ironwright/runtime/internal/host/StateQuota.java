@@ -2,8 +2,6 @@ package dev.ironwright.runtime.internal.host;
 
 import dev.ironwright.runtime.RequestFailedException;
 import dev.ironwright.runtime.internal.config.StoreQuota;
-import dev.ironwright.runtime.internal.json.RecordType;
-import dev.ironwright.runtime.internal.machine.Fields;
 import dev.ironwright.runtime.internal.machine.MachineGauge;
 
 import org.jspecify.annotations.Nullable;
@@ -63,23 +61,22 @@ final class StateQuota {
         quotaBytes = hasMachine ? configured : 0;
     }
 
-    /// Checks a client's message that the host is about to queue.
+    boolean isEnabled() {
+        return quotaBytes > 0;
+    }
+
+    /// Checks a client's request that the host is about to queue.
     ///
     /// @throws RequestFailedException if the state has no room for it
-    void admit(Object message) {
-        if (quotaBytes == 0) {
+    void admit(String request) {
+        if (!isEnabled()) {
             return;
         }
-        for (var component : RecordType.of(message.getClass()).components()) {
-            if (Fields.read(component.field(), message) instanceof String request) {
-                try {
-                    reservedBytes = reserve(request);
-                    admittedCount++;
-                } catch (IOException _) {
-                    // The machine cannot be saved, which its monitor and its snapshots report.
-                }
-                return;
-            }
+        try {
+            reservedBytes = reserve(request);
+            admittedCount++;
+        } catch (IOException _) {
+            // The machine cannot be saved, which its monitor and its snapshots report.
         }
     }
 

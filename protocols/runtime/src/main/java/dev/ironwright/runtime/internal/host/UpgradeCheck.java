@@ -5,11 +5,13 @@ import dev.ironwright.runtime.HostSetup;
 import dev.ironwright.runtime.disk.Journal;
 import dev.ironwright.runtime.internal.machine.MachineFormat;
 import dev.ironwright.runtime.internal.machine.MachineLoader;
+import dev.ironwright.runtime.internal.machine.MachineVersions;
 import dev.ironwright.runtime.internal.schema.ExportedSchema;
 import dev.ironwright.runtime.internal.schema.IdentityKeys;
 import dev.ironwright.runtime.internal.schema.StoredSchema;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -132,6 +134,41 @@ public record UpgradeCheck(
     /// code. Returns false if the directory stores no code digest, as in early releases.
     boolean hasCodeChanged() {
         return !isOwnCode(storedProperties);
+    }
+
+    /// Returns the check for a snapshot that names a machine of this code. The directory's
+    /// properties may still describe the machine from before an upgrade entry.
+    UpgradeCheck withOwnMachine() {
+        var current = CodeDigest.in(currentProperties);
+        var stored = CodeDigest.in(storedProperties);
+        if (current.isEmpty() || stored.isEmpty() || !hasCodeChanged()) {
+            return this;
+        }
+        var properties = new TreeMap<>(storedProperties);
+        properties.keySet().removeIf(MachineFormat::isKey);
+        MachineFormat.in(currentProperties).addTo(properties);
+        new CodeDigest(stored.get().model(), current.get().machine()).addTo(properties);
+        return new UpgradeCheck(setup, properties, currentProperties, isForced);
+    }
+
+    /// Rejects a jar with two machines if neither has written the data. Converting the data now
+    /// would make the peers reject this server.
+    void requirePreviousMachine() throws IOException {
+        var machines =
+                MachineLoader.versionsOf(setup.code().getClass())
+                        .map(MachineVersions::versions)
+                        .orElse(List.of());
+        if (machines.size() < 2 || isForced || !hasCodeChanged()) {
+            return;
+        }
+        var previous = machines.getFirst();
+        if (CodeDigest.in(storedProperties)
+                .filter(it -> it.machine().equals(previous.digest()))
+                .isEmpty()) {
+            throw new IOException(
+                    "the previous machine %s is not the one that wrote the data directory. The data is unchanged. Pass upgradingFrom the service that the cluster runs, with the same class names, code and initial state."
+                            .formatted(previous.name()));
+        }
     }
 
     boolean isOwnCode(Map<String, String> properties) {
@@ -263,6 +300,9 @@ public record UpgradeCheck(
             DurableHost recovered, Optional<Journal.Migration> previous, boolean isHalted)
             throws IOException {
         var newProperties = new TreeMap<>(currentProperties);
+        if (recovered.formation.awaitsPredecessor()) {
+            return newProperties; // Its state will be replaced, so no upgrade has affected it.
+        }
         int count = UpgradeBaseline.in(storedProperties).count();
         if (hasCodeChanged()) {
             var baseline =

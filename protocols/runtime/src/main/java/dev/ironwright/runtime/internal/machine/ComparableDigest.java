@@ -55,7 +55,7 @@ public record ComparableDigest(long value, long cost) {
                 case Map<?, ?> it -> hashUnordered(it.entrySet());
                 case List<?> it -> hashOrdered(it);
                 case Collection<?> it -> hashUnordered(it);
-                case MachineAdapter it when !it.binding().format().isEmpty() -> hash(it.state());
+                case MachineAdapter it when it.isTyped() -> hash(it.state());
                 default -> hashObject(value);
             };
         }

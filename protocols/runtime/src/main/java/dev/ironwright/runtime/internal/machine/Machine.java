@@ -26,7 +26,9 @@ public record Machine(Object value, Method saveMethod, Method restoreMethod) {
 
     /// Returns the object of the application's class.
     public Object unwrapped() {
-        return value instanceof MachineAdapter adapter ? adapter.state() : value;
+        return value instanceof MachineAdapter adapter
+                ? MachineVersions.machineIn(adapter.state())
+                : value;
     }
 
     /// Returns the text that the machine saves now.

@@ -4,7 +4,7 @@ package dev.ironwright.runtime.internal.machine;
 /// [MachineLoader] loads it.
 public interface MachineAdapter {
 
-    /// Returns the application's machine.
+    /// Returns the state of the service's [MachineVersions].
     Object state();
 
     /// Returns the operations on [#state].
@@ -14,8 +14,16 @@ public interface MachineAdapter {
 
     /// Executes a request.
     default MachineBinding.Result<Object> execute(String request) {
-        return request.equals(MachineBinding.NO_OP)
-                ? new MachineBinding.Result<>(state(), "")
-                : ServiceText.execute(binding(), state(), request);
+        return binding().apply(state(), request);
+    }
+
+    /// Returns the machines that this process can run.
+    default MachineVersions versions() {
+        return MachineLoader.versionsOf(getClass()).orElseThrow();
+    }
+
+    /// Returns whether the library stores the state itself, as JSON.
+    default boolean isTyped() {
+        return !versions().versionOf(state()).binding().format().isEmpty();
     }
 }

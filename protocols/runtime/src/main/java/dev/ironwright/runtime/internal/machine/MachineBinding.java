@@ -12,6 +12,9 @@ public interface MachineBinding<M> {
     /// The request that completes without reaching the machine. Journals contain it.
     String NO_OP = "\0no-op";
 
+    /// Starts a request that does not reach the machine, and is its own reply.
+    String SEAL_PREFIX = "\0seal ";
+
     /// The state after a request, and the reply.
     record Result<M>(M next, String reply) {}
 

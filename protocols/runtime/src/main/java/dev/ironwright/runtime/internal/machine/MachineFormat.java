@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /// The format of the typed machine in a data directory or backup.
 ///
@@ -51,6 +52,11 @@ public record MachineFormat(Map<String, String> entries) {
         entries.forEach((key, value) -> properties.put(KEY_PREFIX + key, value));
     }
 
+    /// Returns whether a property belongs to a format.
+    public static boolean isKey(String key) {
+        return key.startsWith(KEY_PREFIX);
+    }
+
     public int version() {
         return Integer.parseInt(entries.getOrDefault(VERSION, "1"));
     }
@@ -62,6 +68,17 @@ public record MachineFormat(Map<String, String> entries) {
             reader.read();
         } finally {
             BEING_READ.remove();
+        }
+    }
+
+    /// Reads a text that has the given format, or else that of the reader's own code.
+    static <T> T reading(Optional<MachineFormat> format, Supplier<T> reader) {
+        var outer = BEING_READ.get();
+        BEING_READ.set(format.orElse(null));
+        try {
+            return reader.get();
+        } finally {
+            BEING_READ.set(outer);
         }
     }
 }

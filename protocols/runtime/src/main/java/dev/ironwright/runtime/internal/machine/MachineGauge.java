@@ -27,7 +27,7 @@ public final class MachineGauge {
     ///
     /// @throws IOException if the machine cannot be saved
     public static MachineGauge of(Machine machine) throws IOException {
-        return machine.value() instanceof MachineAdapter it && !it.binding().format().isEmpty()
+        return machine.value() instanceof MachineAdapter it && it.isTyped()
                 ? new MachineGauge(machine, true, StateSize.of(machine.unwrapped()))
                 : new MachineGauge(machine, false, savedBytes(machine));
     }
@@ -53,6 +53,9 @@ public final class MachineGauge {
 
     /// Measures a later state of the same machine.
     public MachineGauge next(Machine later) throws IOException {
+        if (later.unwrapped().getClass() != machine.unwrapped().getClass()) {
+            return of(later); // An upgrade entry has replaced the machine.
+        }
         if (isIncremental) {
             return new MachineGauge(
                     later, true, StateSize.after(machine.unwrapped(), bytes, later.unwrapped()));

@@ -25,24 +25,28 @@ public final class MachineLoader extends ClassLoader {
 
     private final Class<?> adapterClass;
     private final String serviceFile;
-    private final MachineBinding<?> binding;
+    private final MachineVersions versions;
 
     /// Creates a loader for the export that contains the adapter and its interface.
     public MachineLoader(
             Class<?> machineInterface,
             Class<? extends MachineAdapter> adapterClass,
-            MachineBinding<?> binding) {
+            MachineVersions versions) {
         super(adapterClass.getClassLoader());
         this.adapterClass = adapterClass;
         this.serviceFile = "META-INF/services/" + machineInterface.getName();
-        this.binding = binding;
+        this.versions = versions;
     }
 
     /// Returns the machine's operations, if a generated class belongs to a service.
-    @SuppressWarnings("unchecked") // Adapters hold only the states that this binding has created.
     public static Optional<MachineBinding<Object>> bindingOf(Class<?> generatedClass) {
+        return versionsOf(generatedClass).map(it -> it);
+    }
+
+    /// Returns the machines, if a generated class belongs to a service.
+    public static Optional<MachineVersions> versionsOf(Class<?> generatedClass) {
         return generatedClass.getClassLoader() instanceof MachineLoader loader
-                ? Optional.of((MachineBinding<Object>) loader.binding)
+                ? Optional.of(loader.versions)
                 : Optional.empty();
     }
 

@@ -71,8 +71,7 @@ public final class StateDigest {
     /// A machine that saves itself may list a hash table in any order, so only its words count.
     private static long hashMachine(Machine machine) throws IOException {
         var text = machine.save();
-        boolean isTyped =
-                machine.value() instanceof MachineAdapter it && !it.binding().format().isEmpty();
+        boolean isTyped = machine.value() instanceof MachineAdapter it && it.isTyped();
         return isTyped
                 ? hashText(text)
                 : WORD.matcher(text).results().mapToLong(it -> hashText(it.group())).sum();

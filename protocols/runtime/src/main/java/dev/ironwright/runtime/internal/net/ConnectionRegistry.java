@@ -122,6 +122,10 @@ public final class ConnectionRegistry {
         return serverConnections.containsKey(server);
     }
 
+    public List<Connection> clientConnections() {
+        return List.copyOf(clientConnections.values());
+    }
+
     public int clientConnectionCount() {
         return clientConnections.size();
     }

@@ -171,6 +171,17 @@ public final class RequestTracker {
         }
     }
 
+    /// Sends the pending request to the servers to which the service has moved.
+    void onMoved(List<HostName> servers, long nowNanos) {
+        var messages = session.moveTo(servers);
+        lastHeardNanos.clear();
+        if (isAwaitingResponse()) {
+            backoffNanos = INITIAL_BACKOFF_NANOS;
+            wasResent = true;
+            startAttempt(messages, nowNanos);
+        }
+    }
+
     /// Handles a message from a server.
     ///
     /// @return a task that completes the request, or null if this was not its response; the

@@ -104,7 +104,7 @@ public final class SessionPool implements ServerConnections.Listener {
         var sessionName = connections.session(trackers.size());
         var session =
                 ClientSession.open(
-                        hostCode, sessionName, configuration.servers(), configuration.parameters());
+                        hostCode, sessionName, connections.servers(), configuration.parameters());
         session.startAfter(firstRequestNumber());
         leaderHint.leader().ifPresent(session::prefer);
         if (abandonedSession != null) {
@@ -201,6 +201,15 @@ public final class SessionPool implements ServerConnections.Listener {
         long nowNanos = System.nanoTime();
         openTrackers().forEach(tracker -> tracker.onDisconnected(server, nowNanos));
         idleTrackers.stream().filter(this::isUnusable).toList().forEach(this::endSession);
+    }
+
+    @Override
+    public void moved(List<HostName> servers) {
+        leaderHint.set(servers.getFirst());
+        abandonedSession = null;
+        lastFailingServer = null;
+        long nowNanos = System.nanoTime();
+        openTrackers().forEach(tracker -> tracker.onMoved(servers, nowNanos));
     }
 
     @Override
