@@ -240,16 +240,87 @@ class LibraryGuideTest {
         var rejection = java("service.Main", "replica0").awaitExit(1);
         assertTrue(rejection.contains("Bank has no component balances"), rejection);
 
-        var migration = Pattern.compile("(?s)public String migrate.*?\n}").matcher(guide());
+        var migration = Pattern.compile("(?s)public String migrate.*?\n    }").matcher(guide());
         assertTrue(migration.find());
         build(it ->
                 it.replace("balances", "accounts")
-                        .replace("@Override", migration.group())
+                        .replace(
+                                "@Override",
+                                migration
+                                        .group()
+                                        .replace("JsonParser", "com.google.gson.JsonParser"))
                         .replace(
                                 "public record Bank",
                                 "@dev.ironwright.runtime.service.StateVersion(2) public record"
                                         + " Bank"));
         assertEquals("4", startReplicas().getLast().type("ann 1"));
+    }
+
+    private static String example(String start) throws IOException {
+        var example =
+                Pattern.compile("(?s)```\\w*\n(%s.*?)```".formatted(Pattern.quote(start)))
+                        .matcher(guide());
+        assertTrue(example.find(), start);
+        return example.group(1);
+    }
+
+    private static void awaitText(Path file, String text) throws Exception {
+        BankCluster.await(() -> Files.readString(file).contains(text));
+    }
+
+    @Test
+    @Tag("long")
+    void serviceIsUpgradedAndMovedAlthoughTheCommandIsKilled() throws Exception {
+        configure("", 3);
+        build(it -> it);
+        var replicas = startReplicas();
+        assertEquals("5", replicas.get(1).type("ann 5"));
+
+        var main =
+                source("Main.java")
+                        .replace("Bank.", "Bank2.")
+                        .replace("balances()", "accounts()")
+                        .replaceFirst(
+                                "var service = .*",
+                                example("var service = IronRslService.of(new Bank2"));
+        compile(
+                folder,
+                List.of(
+                        Files.writeString(folder.resolve("Main.java"), main),
+                        Files.writeString(
+                                folder.resolve("Bank2.java"), example("package service;"))));
+        for (int i = 0; i < replicas.size(); i++) {
+            replicas.get(i).process.toHandle().destroy();
+            replicas.get(i).awaitExit(143);
+            replicas.set(i, java("service.Main", "replica" + i));
+            assertEquals(Integer.toString(6 + i), replicas.get(i).type("ann 1"));
+        }
+        assertTrue(
+                java("service.Main", "upgrade")
+                        .awaitExit(0)
+                        .contains("The service runs service.Bank2"));
+
+        int port = OperatedCluster.freePorts(5);
+        var five =
+                Pattern.compile("741(\\d)")
+                        .matcher(example("host.replica0"))
+                        .replaceAll(it -> Integer.toString(port + Integer.parseInt(it.group(1))));
+        Files.writeString(folder.resolve("five.conf"), five);
+        var successors = new ArrayList<Terminal>();
+        for (int i = 0; i < 5; i++) {
+            successors.add(java("service.Main", "--host", "replica" + i, "--config", "five.conf"));
+        }
+        for (var successor : successors) {
+            awaitText(successor.output, "listens on");
+        }
+        var command = java("service.Main", "move", "five.conf");
+        awaitText(replicas.getFirst().log, "the service has moved");
+        command.process.destroyForcibly().waitFor();
+        assertEquals("9", replicas.get(2).type("ann 1"));
+        assertTrue(
+                java("service.Main", "move", "five.conf")
+                        .awaitExit(0)
+                        .contains("The service has moved"));
     }
 
     /// Version 0.2.0 stored this digest, which covers the generated node and client.

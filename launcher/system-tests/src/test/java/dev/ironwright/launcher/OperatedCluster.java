@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +36,7 @@ final class OperatedCluster implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
     final Path file;
-    final ClusterConfiguration configuration;
+    ClusterConfiguration configuration;
     final Map<Integer, RunningServer> running = new HashMap<>();
     private final HostCode code;
 
@@ -54,6 +55,14 @@ final class OperatedCluster implements AutoCloseable {
         parameters.forEach((name, value) -> lines.add("set." + name + " = " + value));
         file = Files.write(folder.resolve("cluster.conf"), lines);
         configuration = ClusterConfiguration.read(file, code);
+    }
+
+    /// Makes the servers wait for the service of another cluster.
+    OperatedCluster following(OperatedCluster predecessor) throws Exception {
+        Files.writeString(
+                file, "predecessor = " + predecessor.file + "\n", StandardOpenOption.APPEND);
+        configuration = ClusterConfiguration.read(file, code);
+        return this;
     }
 
     static int freePorts(int count) {
@@ -145,8 +154,13 @@ final class OperatedCluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        stopAll();
+    }
+
+    void stopAll() throws IOException {
         for (var server : running.values()) {
             server.close();
         }
+        running.clear();
     }
 }
