@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares Ironwright's end-to-end run time with SPIN, TLC and the machine's random memory read rate.
-#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--ports FOLDER] [--tuples] [--large SECONDS] [--growth N] [--servers] [--microraft] [--against BUILD] [--stores] [--spark] [--editor] [--caches …] [--lock …] [--stalls] [--bugs …] [--lemmas …]
+#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--ports FOLDER] [--tuples] [--large SECONDS] [--growth N] [--servers] [--microraft] [--against BUILD] [--reconfigure MB] [--stores] [--spark] [--editor] [--caches …] [--lock …] [--stalls] [--bugs …] [--lemmas …]
 # --only        runs only the workloads whose name contains NAME
 # --repeat      runs per workload; medians are printed (default: 3)
 # --tlc         tla2tools.jar, or another jar with tlc2.TLC: runs TLC too, once, with two workers and its usage statistics off
@@ -11,6 +11,7 @@
 # --servers     instead: generated servers and MicroRaft; 5 minutes
 # --microraft   instead: only the comparison with MicroRaft, with and without deduplication; 3 minutes
 # --against     instead: IronRSL's throughput against a commit or a built checkout, in five pairs; 3 minutes
+# --reconfigure instead: the pauses of an upgrade and two moves of a service whose state has MB megabytes; 3 minutes
 # --stores      instead: IronRSL against Redis and etcd, which must be on the PATH; 3 minutes
 # --spark       instead: Spark against a local search, with a projection; 3 minutes
 # --editor      instead: hover, completion and replay after a save, on the tutorial's model; needs no display
@@ -27,7 +28,7 @@ root=$(cd "$here/../.." && pwd)
 
 usage() { sed -n '2,/^[^#]/s/^# \{0,1\}//p' "$0"; }
 
-only='' ports='' repeat=3 write='' tuples='' large='' growth='' tlc='' servers='' against='' stores='' spark='' caches='' lock='' editor=''
+only='' ports='' repeat=3 write='' tuples='' large='' growth='' tlc='' servers='' against='' reconfigure='' stores='' spark='' caches='' lock='' editor=''
 while [ $# -gt 0 ]; do
   case $1 in
   --only) only=$2 && shift ;;
@@ -41,6 +42,7 @@ while [ $# -gt 0 ]; do
   --servers) servers=servers ;;
   --microraft) servers=microraft ;;
   --against) against=${2:?give a commit or a built checkout} && shift ;;
+  --reconfigure) reconfigure=${2:?give the size of the state in megabytes} && shift ;;
   --stores) stores=yes ;;
   --spark) spark=yes ;;
   --editor) editor=yes ;;
@@ -114,7 +116,7 @@ if [ -n "$editor" ]; then
   exit
 fi
 
-if [ -n "$tuples$servers$stores" ]; then
+if [ -n "$tuples$servers$stores$reconfigure" ]; then
   say "Building the benchmarks …"
   "$root/mvnw" -q -f "$root/pom.xml" -Pstart -pl launcher/benchmarks -am package \
     dependency:build-classpath -Dmdep.outputFile=target/classpath >&2
@@ -152,6 +154,15 @@ if [ -n "$stores" ]; then
   } >"$work/report"
   cat "$work/report"
   [ -z "$write" ] || put stores <"$work/report"
+  exit
+fi
+
+if [ -n "$reconfigure" ]; then
+  "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC \
+    -cp "$here/target/start/classes:$(cat "$here/target/classpath")" \
+    dev.ironwright.benchmarks.servers.ReconfigurationBenchmark "$here/target/servers" "$reconfigure"
+  echo "Measured with \`./ironwright bench --reconfigure $reconfigure\`"
+  machine
   exit
 fi
 
