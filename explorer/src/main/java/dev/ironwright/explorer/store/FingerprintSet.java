@@ -93,31 +93,40 @@ public final class FingerprintSet implements VisitedSet {
 
     /// Creates a set limited only by available memory.
     public FingerprintSet() {
-        this(MAX_RESERVED_BYTES);
-    }
-
-    /// @param maxBytes the maximum size
-    FingerprintSet(long maxBytes) {
-        this(maxBytes, Long.MAX_VALUE);
+        this(OptionalLong.empty());
     }
 
     /// Creates a set that grows in small steps as it approaches the memory limit of the process.
     public FingerprintSet(OptionalLong memoryLimitBytes) {
-        this(MAX_RESERVED_BYTES, memoryLimitBytes.orElse(Long.MAX_VALUE));
+        this(
+                VirtualMemory.ofThisSystem(),
+                MAX_RESERVED_BYTES,
+                memoryLimitBytes.orElse(Long.MAX_VALUE));
     }
 
-    private FingerprintSet(long maxBytes, long memoryLimitBytes) {
+    FingerprintSet(VirtualMemory system, long maxBytes, long memoryLimitBytes) {
         allowsHugePages = memoryLimitBytes >= MIN_LIMIT_FOR_HUGE_PAGES;
-        reservation = new ReservedMemory(maxBytes);
-        segmentStrideBytes = segmentStrideBytes(reservation.memory().byteSize());
+        reservation = new ReservedMemory(system, maxBytes);
+        segmentStrideBytes = segmentStrideBytes(reservation.byteCount());
         long sparseSlots = (memoryLimitBytes - BASE_PROCESS_BYTES) / 3 / SEGMENT_COUNT / Long.BYTES;
         // A segment that cannot grow is filled densely, whatever the memory limit.
         long maxSparseSlots = Math.min(SMALL_SEGMENT_SLOTS, maxSlotCount(segmentStrideBytes) - 1);
         smallSegmentSlots = Math.clamp(sparseSlots, INITIAL_SLOTS_PER_SEGMENT, maxSparseSlots);
-        baseAddress = reservation.memory().address();
-        for (int segmentIndex = 0; segmentIndex < SEGMENT_COUNT; segmentIndex++) {
-            slotCountBySegment.set(segmentIndex, INITIAL_SLOTS_PER_SEGMENT);
+        baseAddress = reservation.address();
+        try {
+            for (int segmentIndex = 0; segmentIndex < SEGMENT_COUNT; segmentIndex++) {
+                commitSlots(segmentIndex, INITIAL_SLOTS_PER_SEGMENT);
+                slotCountBySegment.set(segmentIndex, INITIAL_SLOTS_PER_SEGMENT);
+            }
+        } catch (OutOfMemoryError e) {
+            reservation.close();
+            throw e;
         }
+    }
+
+    private void commitSlots(int segmentIndex, long slotCount) {
+        reservation.commit(
+                segmentIndex * segmentStrideBytes, (lastSlot(slotCount) + 1) * Long.BYTES);
     }
 
     private static long segmentStrideBytes(long reservedBytes) {
@@ -130,10 +139,13 @@ public final class FingerprintSet implements VisitedSet {
         return strideBytes / Long.BYTES - MAX_OVERFLOW_SLOTS;
     }
 
-    /// Returns the most fingerprints that a set can hold on this system, with any amount of memory.
+    /// Returns the most fingerprints that a set can hold, with any amount of memory.
     public static long capacity() {
-        long strideBytes = segmentStrideBytes(ReservedMemory.maxGrantedBytes(MAX_RESERVED_BYTES));
-        return SEGMENT_COUNT * maxDenseEntries(maxSlotCount(strideBytes));
+        return capacity(MAX_RESERVED_BYTES);
+    }
+
+    static long capacity(long reservedBytes) {
+        return SEGMENT_COUNT * maxDenseEntries(maxSlotCount(segmentStrideBytes(reservedBytes)));
     }
 
     /// Returns whether a size is within 1% of the [#capacity]. A set is full slightly below its
@@ -146,7 +158,7 @@ public final class FingerprintSet implements VisitedSet {
     /// Links the native functions that a set needs, which is slow the first time. Calling this
     /// is optional, and lets a thread do so while it would otherwise wait.
     public static void linkNativeFunctions() {
-        ReservedMemory.linkNativeFunctions();
+        var _ = VirtualMemory.ofThisSystem();
     }
 
     /// Adds a fingerprint. If it is new, exactly one of the threads that add it gets true.
@@ -362,6 +374,7 @@ public final class FingerprintSet implements VisitedSet {
             }
             newSlotCount = Math.min(maxSlotCount, newSlotCount + slotsToAdd(newSlotCount));
         } while (!entriesFitAfterResize(segmentIndex, slotCount, newSlotCount));
+        commitSlots(segmentIndex, newSlotCount);
         if (allowsHugePages && slotCount < HUGE_PAGE_SLOTS && newSlotCount >= HUGE_PAGE_SLOTS) {
             useHugePages(segmentIndex, slotCount);
         }

@@ -13,7 +13,6 @@ import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.invariants.liveness.BoundReliance;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Values;
-import dev.ironwright.protocols.internal.OperatingSystem;
 import dev.ironwright.protocols.internal.Shell;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
@@ -403,8 +402,7 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
 
     private String remedy(Verdict.Limit limit) {
         if (limit == Verdict.Limit.MEMORY && isVisitedSetFull()) {
-            return " More memory would not help. Use smaller bounds"
-                    + (OperatingSystem.isWindows() ? ", or search on Linux." : ".");
+            return " More memory would not help. Use smaller bounds.";
         }
         var storage = report.plan().storage();
         var resumeHint =
