@@ -28,7 +28,7 @@ if exist "%classes%\dev\ironwright\launcher\build\Build.class" set build=-cp "%c
 "%java%" %build% "%root%."
 if errorlevel 1 exit /b %ERRORLEVEL%
 if not "%~1"=="package" goto built
-"%java%" "%root%launcher\src\main\java\dev\ironwright\launcher\build\Packages.java" "%root%."
+"%java%" "%root%launcher\src\main\java\dev\ironwright\launcher\build\Packages.java" "%root%." %2 %3 %4 %5 %6 %7 %8 %9
 exit /b %ERRORLEVEL%
 
 :built

@@ -162,7 +162,7 @@ public final class Build {
         deleteFolderContents(appFolder.resolve("lib"));
         deleteFolderContents(appFolder.resolve("javafx"));
         deleteFolderContents(appFolder.resolve("maven"));
-        if (!runMaven("-Pstart", "launcher")) {
+        if (!buildModule("-Pstart", "launcher")) {
             return EXIT_BUILD_FAILED;
         }
         // The parent POM of the libraries that `new` copies into projects.
@@ -206,15 +206,22 @@ public final class Build {
         }
     }
 
-    /// Builds a module with its dependencies, and returns whether Maven succeeded. Prints each
-    /// module's name as Maven reaches it, and any errors.
-    boolean runMaven(String profileOption, String modulePath)
+    /// Builds a module with its dependencies, and returns whether Maven succeeded.
+    boolean buildModule(String profileOption, String modulePath)
+            throws IOException, InterruptedException {
+        return runMaven("Building Ironwright", profileOption, "-pl", modulePath, "-am", "package");
+    }
+
+    /// Returns whether Maven succeeded. Prints the activity, each module's name as Maven reaches
+    /// it, and any errors.
+    boolean runMaven(String activity, String... arguments)
             throws IOException, InterruptedException {
         var logFile = targetFolder.resolve("build.log");
         var command =
                 new ArrayList<>(
                         IS_WINDOWS ? List.of("cmd", "/c", ".\\mvnw.cmd") : List.of("./mvnw"));
-        command.addAll(List.of("-B", "-ntp", profileOption, "-pl", modulePath, "-am", "package"));
+        command.addAll(List.of("-B", "-ntp"));
+        command.addAll(List.of(arguments));
         var builder =
                 new ProcessBuilder(command)
                         .directory(checkoutRoot.toFile())
@@ -222,7 +229,7 @@ public final class Build {
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         var process = builder.start();
         process.getOutputStream().close();
-        err.print("Building Ironwright");
+        err.print(activity);
         try (var mavenOutput = process.inputReader(StandardCharsets.UTF_8);
                 var logWriter = Files.newBufferedWriter(logFile)) {
             for (var line = mavenOutput.readLine(); line != null; line = mavenOutput.readLine()) {

@@ -7,20 +7,22 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-/// Creates installable packages for the current platform from a finished build. The start
+/// Creates installable packages from a finished build. The start
 /// script runs this file as source. It requires the JDK, `tar` and, for a `.deb`, `dpkg-deb`.
 ///
 /// - `ironwright-VERSION-SYSTEM-no-runtime.zip` requires an installed JDK 25. It is specific to
-///   the platform because JavaFX and Z3 are.
+///   the platform because JavaFX and Z3 are. With `--for`, it is built for other platforms.
 /// - `ironwright-VERSION-SYSTEM.tar.gz` (`.zip` on Windows) bundles a Java runtime.
 /// - `ironwright_VERSION_ARCHITECTURE.deb` is built only on Debian and Ubuntu.
 public final class Packages {
@@ -39,6 +41,19 @@ public final class Packages {
 
     private static final Pattern POM_VERSION_PATTERN = Pattern.compile("<version>([^<]+)");
 
+    private static final int EXIT_USAGE = 151;
+
+    private static final String USAGE =
+            """
+            Usage: ./ironwright package [--for PLATFORM,...]
+            Builds installable packages for this computer in launcher/target/packages.
+              --for PLATFORM,...  builds only the archive without a Java runtime, for each of
+                                  these platforms: %s
+            The platform mac is Apple silicon.
+            """
+                    .formatted(PackageTarget.allNames());
+
+    private final Build build;
     private final Path checkoutRoot;
     private final Path packagingSourceFolder;
     private final Path buildOutputFolder;
@@ -48,6 +63,7 @@ public final class Packages {
 
     private Packages(Path checkoutRoot) throws IOException {
         this.checkoutRoot = checkoutRoot;
+        build = new Build(checkoutRoot, System.err);
         packagingSourceFolder = checkoutRoot.resolve("launcher/src/package");
         buildOutputFolder = checkoutRoot.resolve("launcher/target/ironwright");
         packagesFolder = checkoutRoot.resolve("launcher/target/packages");
@@ -73,23 +89,76 @@ public final class Packages {
         return "ironwright-%s-%s-%s".formatted(version, shortOsName, architecture);
     }
 
-    /// Builds all packages.
+    /// Builds the packages.
     ///
-    /// @param args the folder of the checkout
+    /// @param args the folder of the checkout, followed by the command's arguments
     public static void main(String[] args) throws IOException, InterruptedException {
-        var checkoutRoot = Path.of(args[0]).toAbsolutePath().normalize();
-        if (!new Build(checkoutRoot, System.err).runMaven("-Pstart,cluster", "launcher/spark")) {
-            System.exit(1);
+        var arguments = List.of(args).subList(1, args.length);
+        if (arguments.contains("--help") || arguments.contains("-h")) {
+            System.out.print(USAGE);
+            return;
         }
-        new Packages(checkoutRoot).buildAllPackages();
+        Set<PackageTarget> targets;
+        try {
+            targets = PackageTarget.parse(arguments);
+        } catch (IllegalArgumentException e) {
+            System.err.print(e.getMessage() + "\n" + USAGE);
+            System.exit(EXIT_USAGE);
+            return;
+        }
+        new Packages(Path.of(args[0]).toAbsolutePath().normalize()).buildFor(targets);
     }
 
-    private void buildAllPackages() throws IOException, InterruptedException {
-        deleteRecursively(packagesFolder);
+    /// @param targets the other platforms, or none for all packages of this one
+    private void buildFor(Set<PackageTarget> targets) throws IOException, InterruptedException {
+        exitUnless(build.buildModule("-Pstart,cluster", "launcher/spark"));
+        deleteRecursively(stagingFolder);
         stageFiles();
-        var archiveBaseName =
-                archiveName(version, System.getProperty("os.name"), System.getProperty("os.arch"));
-        zipStagingFolder(packagesFolder.resolve(archiveBaseName + "-no-runtime.zip"));
+        if (targets.isEmpty()) {
+            buildForThisPlatform();
+        }
+        for (var target : targets) {
+            stageJavaFx(target);
+            zipWithoutRuntime(target.osName, target.architecture);
+        }
+        deleteRecursively(stagingFolder);
+    }
+
+    /// Maven's errors are already printed.
+    private static void exitUnless(boolean hasMavenSucceeded) {
+        if (!hasMavenSucceeded) {
+            System.exit(1);
+        }
+    }
+
+    /// Replaces the staged jars of JavaFX with those of another platform.
+    private void stageJavaFx(PackageTarget target) throws IOException, InterruptedException {
+        deleteRecursively(stagingFolder.resolve("app/javafx"));
+        exitUnless(
+                build.runMaven(
+                        "Fetching JavaFX for %s on %s"
+                                .formatted(target.osName, target.architecture),
+                        "-N",
+                        "dependency:copy@packaged-javafx",
+                        "-Dpackaged.javafx=" + target.javaFxClassifier));
+    }
+
+    private void zipWithoutRuntime(String osName, String architecture) throws IOException {
+        var libraryFolder = stagingFolder.resolve("app/lib");
+        // An earlier platform has removed the other libraries of Z3.
+        deleteRecursively(libraryFolder);
+        copyRecursively(buildOutputFolder.resolve("lib"), libraryFolder);
+        Z3Libraries.keepOnly(Z3Libraries.platformFolder(osName, architecture), libraryFolder);
+        zipStagingFolder(
+                packagesFolder.resolve(
+                        archiveName(version, osName, architecture) + "-no-runtime.zip"));
+    }
+
+    private void buildForThisPlatform() throws IOException, InterruptedException {
+        var osName = System.getProperty("os.name");
+        var architecture = System.getProperty("os.arch");
+        zipWithoutRuntime(osName, architecture);
+        var archiveBaseName = archiveName(version, osName, architecture);
         addJavaRuntime();
         if (IS_WINDOWS) {
             zipStagingFolder(packagesFolder.resolve(archiveBaseName + ".zip"));
@@ -101,7 +170,6 @@ public final class Packages {
         if (Files.isExecutable(Path.of("/usr/bin/dpkg-deb"))) {
             buildDebianPackage();
         }
-        deleteRecursively(stagingFolder);
     }
 
     /// Copies all of the package's files, except the Java runtime, into the staging folder.
@@ -117,10 +185,7 @@ public final class Packages {
                     buildOutputFolder.resolve(entryName),
                     stagingFolder.resolve("app").resolve(entryName));
         }
-        Z3Libraries.keepOnly(
-                Z3Libraries.platformFolder(
-                        System.getProperty("os.name"), System.getProperty("os.arch")),
-                stagingFolder.resolve("app/lib"));
+
         copyRecursively(
                 checkoutRoot.resolve(SPARK_JAR_PATH),
                 stagingFolder.resolve("app/spark/ironwright-cluster.jar"));
@@ -181,6 +246,7 @@ public final class Packages {
     /// Zips the staging folder. Uses the zip file system, because `java.util.zip` drops POSIX
     /// permissions.
     private void zipStagingFolder(Path archiveFile) throws IOException {
+        Files.deleteIfExists(archiveFile);
         var zipOptions = Map.of("create", "true", "enablePosixFileAttributes", "true");
         try (var zipFileSystem =
                         FileSystems.newFileSystem(
@@ -193,6 +259,9 @@ public final class Packages {
                 if (!IS_WINDOWS) {
                     Files.setPosixFilePermissions(
                             zipEntryPath, Files.getPosixFilePermissions(file));
+                } else if (Files.isDirectory(file) || file.endsWith("bin/ironwright")) {
+                    Files.setPosixFilePermissions(
+                            zipEntryPath, PosixFilePermissions.fromString("rwxr-xr-x"));
                 }
             }
         }
@@ -215,6 +284,7 @@ public final class Packages {
 
     private void buildDebianPackage() throws IOException, InterruptedException {
         var debianRoot = packagesFolder.resolve("debian");
+        deleteRecursively(debianRoot);
         var installFolder = debianRoot.resolve("usr/lib/ironwright");
         copyRecursively(stagingFolder, installFolder);
         Files.move(installFolder.resolve("share"), debianRoot.resolve("usr/share"));

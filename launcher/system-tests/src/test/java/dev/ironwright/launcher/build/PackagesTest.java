@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,14 +49,17 @@ class PackagesTest {
 
     private static Path checkout;
     private static Path packages;
+    private static Path otherPackages;
 
     @TempDir Path folder;
 
     @BeforeAll
     static void make() throws Exception {
         checkout = Processes.copyCheckout(buildFolder);
-        run(checkout, Map.of(), "./ironwright", "package");
         packages = checkout.resolve("launcher/target/packages");
+        run(checkout, Map.of(), "./ironwright", "package", "--for", "windows,mac,mac-intel");
+        otherPackages = Files.move(packages, packages.resolveSibling("other-packages"));
+        run(checkout, Map.of(), "./ironwright", "package");
     }
 
     @Test
@@ -207,13 +212,56 @@ class PackagesTest {
         assertFalse(output.contains("This copy of Ironwright"), output);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "windows-amd64, win, windows/amd64, Windows on x86-64",
+        "mac-aarch64, mac-aarch64, osx/aarch64, macOS on Apple silicon",
+        "mac-x86_64, mac, osx/amd64, macOS on Intel"
+    })
+    void archiveForAnotherPlatformHasItsNativeLibrariesAndGoesIntoALab(
+            String system, String classifier, String z3Folder, String label) throws Exception {
+        var program =
+                otherPackages.resolve(
+                        "ironwright-%s-%s-no-runtime.zip".formatted(Version.NUMBER, system));
+        run(
+                folder,
+                Map.of(),
+                install(),
+                "course",
+                "pack",
+                "course/lock",
+                "--program",
+                program.toString());
+        run(folder, Map.of(), "unzip", "-q", "lock.zip");
+
+        assertEquals(label, Files.readString(folder.resolve("lock/PLATFORM.txt")).strip());
+        var app = folder.resolve("lock/program/app");
+        assertEquals(
+                fileNames(checkout.resolve("launcher/target/ironwright/javafx")).stream()
+                        .map(it -> it.replaceFirst("-linux.*", "-" + classifier + ".jar"))
+                        .sorted()
+                        .toList(),
+                fileNames(app.resolve("javafx")).stream().sorted().toList());
+        var libraries = z3LibrariesIn(app);
+        assertEquals(1, libraries.size(), libraries::toString);
+        assertTrue(libraries.getFirst().contains(z3Folder), libraries::toString);
+        check(
+                folder.resolve("lock/ironwright"),
+                Map.of("IRONWRIGHT_JAVA_HOME", System.getProperty("java.home")));
+    }
+
     @Test
     void packageProvesAModelWithOnlyItsOwnZ3Library() throws Exception {
         var output =
                 run(installFolder(), Map.of(), install(), "prove", "lock", "--max-time", "1000h");
         assertTrue(output.contains("Proved: "), output);
+        var nativeLibraries = z3LibrariesIn(installFolder().resolve("ironwright/app"));
+        assertEquals(1, nativeLibraries.size(), nativeLibraries::toString);
+    }
+
+    private static List<String> z3LibrariesIn(Path app) throws IOException {
         var nativeLibraries = new ArrayList<String>();
-        try (var files = Files.walk(installFolder().resolve("ironwright/app"))) {
+        try (var files = Files.walk(app)) {
             for (var jarFile : files.filter(it -> it.toString().endsWith(".jar")).toList()) {
                 try (var jar = new ZipFile(jarFile.toFile())) {
                     jar.stream()
@@ -223,7 +271,7 @@ class PackagesTest {
                 }
             }
         }
-        assertEquals(1, nativeLibraries.size(), nativeLibraries::toString);
+        return nativeLibraries;
     }
 
     @Test
