@@ -199,9 +199,11 @@ final class MethodFlow {
 
     static String nameOf(ClassDesc type) {
         var descriptor = type.descriptorString();
-        return type.isClassOrInterface()
-                ? descriptor.substring(1, descriptor.length() - 1)
-                : descriptor;
+        if (type.isPrimitive()) {
+            // Its descriptor, such as I, could also name a class of the application.
+            return "java/lang/" + type.displayName();
+        }
+        return type.isArray() ? descriptor : descriptor.substring(1, descriptor.length() - 1);
     }
 
     /// Returns a name such as `Shop.apply`.

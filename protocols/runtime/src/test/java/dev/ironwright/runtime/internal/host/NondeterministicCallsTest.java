@@ -77,6 +77,18 @@ class NondeterministicCallsTest {
         return warnings;
     }
 
+    @Test
+    void numberIsNotMistakenForAClassWithTheNameOfItsDescriptor() throws Exception {
+        var file = Files.writeString(folder.resolve("I.java"), "class I {} class J {}");
+        assertEquals(
+                0,
+                ToolProvider.getSystemJavaCompiler()
+                        .run(null, null, null, "-proc:none", file.toString()));
+        try (var loader = serverWithMachine("s + s.length() + (long) s.length()")) {
+            assertEquals(List.of(), warningsAtStart(loader, true));
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
