@@ -130,6 +130,26 @@ class RollingUpgradeTest {
     }
 
     @Test
+    void jarWithoutThePreviousMachineStartsOnlyOnceAllPeersHaveStopped() throws Exception {
+        cluster.start(1, FIRST_AND_SECOND.get());
+        for (int i = 0; i < 3; i++) {
+            awaitMachine(i, i == 1 ? second(10L) : cluster.node(0).machine());
+        }
+        cluster.stop(2);
+        assertRejectedWithoutChanges(
+                "the previous one still runs on replica0, replica1. The data is unchanged",
+                folder.resolve("three/replica2"),
+                () -> cluster.start(2, SECOND.get()));
+
+        cluster.start(2, FIRST.get());
+        cluster.awaitHealthy();
+        cluster.stopAll();
+        cluster.startAll(SECOND.get());
+        assertEquals(1, cluster.node(2).submit(2L));
+        awaitMachine(2, second(10L, 20L));
+    }
+
+    @Test
     void mistakesChangeNothing() throws Exception {
         cluster.stop(2);
         assertRejectedWithoutChanges(

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -27,9 +28,15 @@ final class AdminClient implements AutoCloseable {
 
     static AdminClient connect(ClusterConfiguration configuration, Duration timeout)
             throws IOException, InterruptedException {
+        return connect(configuration, configuration.servers(), timeout);
+    }
+
+    static AdminClient connect(
+            ClusterConfiguration configuration, List<HostName> servers, Duration timeout)
+            throws IOException, InterruptedException {
         var client = new AdminClient();
         try {
-            for (var server : configuration.servers()) {
+            for (var server : servers) {
                 var connection = new AdminConnection(configuration, server, timeout);
                 client.connections.put(server, connection);
             }

@@ -1,5 +1,7 @@
 package dev.ironwright.runtime;
 
+import dev.ironwright.runtime.internal.host.MachineCensus;
+
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -12,13 +14,15 @@ import java.util.function.Consumer;
 /// @param admitted the incarnations allowed to replace a server that lost its data directory
 /// @param reports receives warnings, one line each
 /// @param hasPredecessor whether a server without data waits for the state of another cluster
+/// @param machineCensus consulted before the data is converted for another state machine
 public record LoopOptions(
         int packetsPerTurn,
         int clientPackets,
         long bytesPerPeer,
         Set<Long> admitted,
         Consumer<String> reports,
-        boolean hasPredecessor) {
+        boolean hasPredecessor,
+        MachineCensus machineCensus) {
 
     public LoopOptions {
         admitted = Set.copyOf(admitted);
@@ -38,18 +42,37 @@ public record LoopOptions(
                 queueCapacityBytes,
                 admitted,
                 reports,
-                hasPredecessor);
+                hasPredecessor,
+                machineCensus);
     }
 
     /// Returns a copy for a server whose cluster continues another, or does not.
     public LoopOptions withPredecessor(boolean isSuccessor) {
         return new LoopOptions(
-                packetsPerTurn, clientPackets, bytesPerPeer, admitted, reports, isSuccessor);
+                packetsPerTurn,
+                clientPackets,
+                bytesPerPeer,
+                admitted,
+                reports,
+                isSuccessor,
+                machineCensus);
+    }
+
+    LoopOptions withMachineCensus(MachineCensus census) {
+        return new LoopOptions(
+                packetsPerTurn,
+                clientPackets,
+                bytesPerPeer,
+                admitted,
+                reports,
+                hasPredecessor,
+                census);
     }
 
     /// Returns the defaults: 256 packets per turn, 10,000 queued client packets and 64 MiB per
     /// peer.
     public static LoopOptions defaults(Consumer<String> warningSink) {
-        return new LoopOptions(256, 10_000, 64L << 20, Set.of(), warningSink, false);
+        return new LoopOptions(
+                256, 10_000, 64L << 20, Set.of(), warningSink, false, MachineCensus.NO_PEERS);
     }
 }

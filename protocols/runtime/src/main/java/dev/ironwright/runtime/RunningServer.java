@@ -205,8 +205,7 @@ public final class RunningServer implements AutoCloseable {
                 journal = openJournal(folder, setup, configuration);
             }
             var resources = new StartupResources(transport, new Counters(), warningSink);
-            var hostLoop =
-                    recover(setup, journal, resources, configuration.predecessor().isPresent());
+            var hostLoop = recover(setup, journal, resources, configuration);
             ServerLog.info(
                     warningSink,
                     "%s in %s ms"
@@ -265,13 +264,17 @@ public final class RunningServer implements AutoCloseable {
     }
 
     private static HostLoop recover(
-            HostSetup setup, Journal journal, StartupResources resources, boolean hasPredecessor)
+            HostSetup setup,
+            Journal journal,
+            StartupResources resources,
+            ClusterConfiguration configuration)
             throws IOException {
         var limits = HeapLimits.OF_THIS_PROCESS;
         var options =
                 LoopOptions.defaults(resources.warningSink)
                         .withBytesPerPeer(limits.queueBytes(setup.code().toleratesLoss()))
-                        .withPredecessor(hasPredecessor);
+                        .withPredecessor(configuration.predecessor().isPresent())
+                        .withMachineCensus(new RunningPeers(configuration, setup.self()));
         var hostLoop =
                 LargeStack.callSteps(() ->
                         HostLoop.open(

@@ -40,7 +40,10 @@ final class JournalReplayer implements Journal.Replay {
 
     private boolean isHalted;
 
-    JournalReplayer(DurableHost durableHost, HostSetup setup) {
+    private final MachineCensus census;
+
+    JournalReplayer(DurableHost durableHost, HostSetup setup, MachineCensus census) {
+        this.census = census;
         this.durableHost = durableHost;
         this.setup = setup;
         upgrade = new UpgradeCheck(setup, Map.of(), Map.of(), false);
@@ -98,6 +101,9 @@ final class JournalReplayer implements Journal.Replay {
     @Override
     public Optional<Journal.Migration> finish() throws IOException {
         requireKnownMachine();
+        if (!durableHost.formation.isWaiting()) {
+            upgrade.requireStoppedPeers(census);
+        }
         durableHost.time.finishRecovery(upgrade, isClockReset);
         var stored = upgrade.storedProperties();
         var properties = upgrade.propertiesToStore(durableHost, previous, isHalted);

@@ -1,6 +1,7 @@
 package dev.ironwright.runtime.internal.host;
 
 import dev.ironwright.runtime.HostCode;
+import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.HostSetup;
 import dev.ironwright.runtime.disk.Journal;
 import dev.ironwright.runtime.internal.machine.MachineFormat;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /// Decides whether a data directory can be opened with the current code and parameters.
 ///
@@ -168,6 +170,29 @@ public record UpgradeCheck(
             throw new IOException(
                     "the previous machine %s is not the one that wrote the data directory. The data is unchanged. Pass upgradingFrom the service that the cluster runs, with the same class names, code and initial state."
                             .formatted(previous.name()));
+        }
+    }
+
+    /// Rejects a new machine while a peer still runs the one that wrote the data. That is a rolling
+    /// upgrade without `upgradingFrom`, after which the peers would reject this server.
+    void requireStoppedPeers(MachineCensus census) throws IOException {
+        var stored = CodeDigest.in(storedProperties).map(CodeDigest::machine);
+        if (isForced
+                || stored.isEmpty()
+                || !hasCodeChanged()
+                || !isService()
+                || stored.equals(CodeDigest.in(currentProperties).map(CodeDigest::machine))) {
+            return;
+        }
+        var peers = census.peersWithMachine(stored.get());
+        if (!peers.isEmpty()) {
+            throw new IOException(
+                    "the state machine has changed, but the previous one still runs on %s. The data is unchanged. To change the machine one server at a time, the new jar must call upgradingFrom; see \"Upgrading a running service\" in the manual. Otherwise start %s with the previous jar, and then stop all servers before you upgrade."
+                            .formatted(
+                                    peers.stream()
+                                            .map(HostName::toString)
+                                            .collect(Collectors.joining(", ")),
+                                    setup.self()));
         }
     }
 

@@ -1,0 +1,17 @@
+package dev.ironwright.runtime.internal.host;
+
+import dev.ironwright.runtime.HostName;
+
+import java.io.IOException;
+import java.util.List;
+
+/// Finds the peers that currently run a state machine.
+@FunctionalInterface
+public interface MachineCensus {
+
+    /// For a host that is recovered without a network.
+    MachineCensus NO_PEERS = _ -> List.of();
+
+    /// @param digest the machine's part of a [CodeDigest]
+    List<HostName> peersWithMachine(String digest) throws IOException;
+}
