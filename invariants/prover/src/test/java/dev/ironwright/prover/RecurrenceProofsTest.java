@@ -9,7 +9,6 @@ import static dev.ironwright.prover.TestModels.withMembers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Tag;
@@ -18,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /// Tests lemmas that hold again and again, and breaks each side condition of their rules.
@@ -134,18 +132,21 @@ class RecurrenceProofsTest {
 
     @Tag("integration")
     @Test
-    void assumedLimitOnCopiesIsRejectedUnlessTheBoundsDisableIt() {
-        var source =
-                edited(HEARD, "record Few(Inbox<", "@When(\"bounded\") record Few(PacketCopies<");
-        source = edited(source, "int size)", "int size, @Default(\"true\") boolean bounded)");
+    void assumedLimitOnCopiesIsIgnored() {
+        var source = edited(HEARD, "record Few(Inbox<", "record Few(PacketCopies<");
         source = edited(source, ".fairLoss()", ".fairLoss().assume(\"few copies\", Few.class)");
 
-        var outcome = TestModels.prove(source, SOLVER_ONLY).outcome();
-        var unbounded = SOLVER_ONLY.withFixedBounds(Map.of("bounded", "false"));
+        var report = TestModels.prove(source, SOLVER_ONLY);
+        var unfair = TestModels.prove(edited(source, ".fairLoss()", ""), SOLVER_ONLY);
 
-        assertInstanceOf(ProofOutcome.Unsupported.class, outcome);
-        assertTrue(outcome.toString().contains("Do not pass it to assume"), outcome::toString);
-        assertTrue(argumentOf(source, unbounded).fairness().contains("fair loss"));
+        assertTrue(report.isProved(), report::toString);
+        assertTrue(
+                report.assumptions()
+                        .contains(
+                                "The network holds any number of copies, because the proof ignores"
+                                        + " Few."),
+                report::toString);
+        assertFalse(unfair.isProved());
     }
 
     static Stream<String> claimsWithoutFairLoss() {

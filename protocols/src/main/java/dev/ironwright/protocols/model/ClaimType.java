@@ -78,6 +78,11 @@ public record ClaimType(
         return components.stream().anyMatch(Component.QueuedPackets.class::isInstance);
     }
 
+    /// Returns true if the claim counts the copies of packets.
+    public boolean readsCopies() {
+        return components.stream().anyMatch(Component.AllCopies.class::isInstance);
+    }
+
     /// Returns the [Timely] assumptions. Only a proof can establish a claim that has any.
     public List<ClaimType> timeLimits() {
         return assumptions.stream().filter(it -> it.is(Timely.class)).toList();

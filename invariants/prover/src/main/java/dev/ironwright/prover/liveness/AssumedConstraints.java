@@ -9,7 +9,6 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.StepConstraint;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ClaimType;
-import dev.ironwright.protocols.model.Component;
 import dev.ironwright.protocols.model.Records;
 import dev.ironwright.prover.library.ModellingMethods;
 import dev.ironwright.prover.logic.Term;
@@ -20,7 +19,6 @@ import dev.ironwright.prover.system.SymbolicStep;
 import dev.ironwright.prover.system.TransitionSystem;
 import dev.ironwright.prover.value.Failures;
 import dev.ironwright.prover.value.Settings;
-import dev.ironwright.prover.value.UnsupportedConstructException;
 import dev.ironwright.prover.value.Value;
 import dev.ironwright.prover.value.Value.Marker;
 
@@ -29,10 +27,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// The constraints that a setup passes to `assume`. A step that one of them may exclude never counts
 /// as enabled. It still counts as possible, so a constraint cannot serve as a rank.
-record AssumedConstraints(TransitionSystem system, List<Class<?>> types) {
+///
+/// @param limitsOnCopies the constraints that count copies, which the proof does not represent. They
+///     only keep a check finite, so the proof ignores them, as it does plain constraints
+record AssumedConstraints(
+        TransitionSystem system, List<Class<?>> types, List<ClaimType> limitsOnCopies) {
 
     static AssumedConstraints of(TransitionSystem system, List<Settings.Call> calls) {
         var types =
@@ -41,8 +44,13 @@ record AssumedConstraints(TransitionSystem system, List<Class<?>> types) {
                         .flatMap(it -> Values.tail(it.arguments()).stream())
                         .<Class<?>>map(it -> it.payloadAs(Class.class))
                         .distinct()
-                        .toList();
-        return new AssumedConstraints(system, types);
+                        .collect(Collectors.toCollection(ArrayList::new));
+        var limitsOnCopies =
+                Values.filter(
+                        system.model().claims(),
+                        it -> types.contains(it.record()) && it.readsCopies());
+        limitsOnCopies.forEach(it -> types.remove(it.record()));
+        return new AssumedConstraints(system, List.copyOf(types), limitsOnCopies);
     }
 
     /// Returns true if a constraint may exclude a tick. Step constraints apply only to actions.
@@ -78,13 +86,6 @@ record AssumedConstraints(TransitionSystem system, List<Class<?>> types) {
     }
 
     private Term holdsIn(ClaimType constraint, SymbolicState state) {
-        if (constraint.components().stream().anyMatch(Component.AllCopies.class::isInstance)) {
-            throw new UnsupportedConstructException(
-                    "an assumed constraint with a PacketCopies component",
-                    "Do not pass it to assume, because a proof ignores a plain Constraint. To keep"
-                            + " it for checks, mark it @When a bound is true, and fix that bound"
-                            + " to false in the proof.");
-        }
         var ranges =
                 Values.map(
                         constraint.components(),

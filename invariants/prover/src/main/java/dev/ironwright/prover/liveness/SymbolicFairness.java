@@ -312,6 +312,14 @@ public final class SymbolicFairness {
                             + names
                             + ".");
         }
+        if (!constraints.limitsOnCopies().isEmpty()) {
+            var names =
+                    String.join(", ", Values.map(constraints.limitsOnCopies(), ClaimType::name));
+            sentences.add(
+                    "The network holds any number of copies, because the proof ignores "
+                            + names
+                            + ".");
+        }
         if (!EnvironmentSteps.describeFaults(system).isEmpty()) {
             sentences.add("For liveness, the faults stay within their budgets.");
         }

@@ -14,7 +14,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// The states that satisfy the constraints which a setup passes to `assume`.
+/// The states that satisfy the constraints which a setup passes to `assume`, apart from the
+/// limits on copies, which a proof ignores.
 final class AssumedStates {
 
     private final Optional<StateClaims> constraints;
@@ -23,7 +24,7 @@ final class AssumedStates {
     AssumedStates(Instance instance) {
         assumedNames =
                 instance.model().claims().stream()
-                        .filter(it -> it.is(Constraint.class))
+                        .filter(it -> it.is(Constraint.class) && !it.readsCopies())
                         .filter(it ->
                                 AssumedBound.reasonFor(instance.setup(), it.record()).isPresent())
                         .map(ClaimType::name)
