@@ -6,6 +6,7 @@ import dev.ironwright.operations.generate.ExportSummary;
 import dev.ironwright.operations.prove.ExpectedProofVerdict;
 import dev.ironwright.operations.prove.LemmaPolicy;
 import dev.ironwright.operations.prove.ProofAttempt;
+import dev.ironwright.operations.prove.ProofDocument;
 import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.loader.Loaded;
@@ -40,25 +41,40 @@ record ProofRunner(
         var expectedVerdict = ExpectedProofVerdict.parse(expectedVerdictText);
         var policy = LemmaPolicy.searchingIf(searchesLemmas && expectedVerdict.allowsLemmaSearch());
         var request = expectedVerdict.restrict(createRequest());
+        var document = prove(loadedModel, request, policy);
+        assertExpected(document, expectedVerdict, expectedVerdictText);
+
+        request.remainderAfter(document.proofReport())
+                .map(it -> prove(loadedModel, it, policy))
+                .ifPresent(it -> assertExpected(it, expectedVerdict, expectedVerdictText));
+        if (includesHosts) {
+            assertHostsProved(loadedModel, ClaimEvidence.NONE.withProof(request, document));
+        }
+    }
+
+    private ProofDocument prove(Loaded loadedModel, ProofRequest request, LemmaPolicy policy) {
         var log = new SearchLog(loadedModel.name());
-        var document =
-                new ProofAttempt(loadedModel, request)
-                        .runAndReport(policy, new Control(), log::report, _ -> log.start())
-                        .accepting(acceptedKinds);
+        return new ProofAttempt(loadedModel, request)
+                .runAndReport(policy, new Control(), log::report, _ -> log.start())
+                .accepting(acceptedKinds);
+    }
+
+    private static void assertExpected(
+            ProofDocument document,
+            ExpectedProofVerdict expectedVerdict,
+            String expectedVerdictText) {
         var mismatch =
                 expectedVerdict
                         .findMismatch(document)
                         .or(() -> describe(expectedVerdict.doubtsLeftIn(document)));
         if (mismatch.isEmpty()) {
-            System.err.println(loadedModel.name() + ": " + document.verdictSentence());
+            System.err.println(document.loadedModel().name() + ": " + document.verdictSentence());
             if (document.restsOnFoundLemmas()) {
                 System.err.println("To skip the search, run ironwright prove with --save-lemmas.");
             }
             document.checkWarnings()
                     .forEach(it -> System.err.println("Warning: " + it.text() + "."));
-            if (includesHosts) {
-                assertHostsProved(loadedModel, ClaimEvidence.NONE.withProof(request, document));
-            }
+
             return;
         }
         // The verdict comes first, because test reports often show only one line.

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Doubt;
+import dev.ironwright.junit.bell.Bell;
 import dev.ironwright.junit.dial.Dial;
 import dev.ironwright.junit.lamps.Lamps;
 import dev.ironwright.junit.stuck.Stuck;
@@ -50,6 +51,16 @@ class ProtocolProofTest {
         assertEquals("violated", failure.getActual().getValue());
 
         proof.expect("violated:OneTicket").run();
+    }
+
+    @Tag("integration")
+    @Test
+    void livenessClaimWithOtherBoundsIsAttemptedToo() {
+        ProtocolProof.of(Bell.class).run();
+        var failure =
+                assertThrows(
+                        AssertionFailedError.class, ProtocolProof.of(Bell.class).liveness()::run);
+        assertTrue(failure.getMessage().startsWith("Not live: Rings"), failure::getMessage);
     }
 
     @Tag("integration")

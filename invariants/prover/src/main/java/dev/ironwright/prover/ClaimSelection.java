@@ -38,8 +38,8 @@ record ClaimSelection(
     static final String NOT_REQUESTED = "not requested";
     private static final String GOAL = "a reachability goal";
     private static final String LIVENESS = "a liveness claim";
-    private static final String OTHER_BOUNDS =
-            "a liveness claim that needs other bounds than the safety claims, so prove it alone";
+    static final String OTHER_BOUNDS =
+            "a liveness claim that needs other bounds, and thus a separate proof";
     private static final String TIME_BOUND = "a time bound";
 
     /// The reasons for which a claim is not attempted.

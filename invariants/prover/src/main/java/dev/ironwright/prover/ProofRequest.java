@@ -1,6 +1,7 @@
 package dev.ironwright.prover;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 
 import dev.ironwright.protocols.Network;
 
@@ -95,6 +96,17 @@ public record ProofRequest(
     public ProofRequest withLiveness(boolean isIncluded) {
         return new ProofRequest(
                 propertyNames, scope, seed, emitDirectory, timeLimit, strategy, isIncluded);
+    }
+
+    /// Returns the request for the liveness claims that a successful proof has omitted, because they
+    /// need other bounds than its safety claims.
+    public Optional<ProofRequest> remainderAfter(ProofReport report) {
+        var names =
+                Maps.filterValues(report.omittedClaims(), ClaimSelection.OTHER_BOUNDS::equals)
+                        .keySet();
+        return report.isProved() && !names.isEmpty()
+                ? Optional.of(withLiveness(false).withProperties(List.copyOf(names)))
+                : Optional.empty();
     }
 
     public ProofRequest withKeptMaximums(List<String> boundNames) {

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Tests `@Proof` and `@Theorem`.
@@ -87,9 +88,12 @@ class ProofPlansTest {
 
         assertProved(report);
         assertEquals(
-                "a liveness claim that needs other bounds than the safety claims, so prove it"
-                        + " alone",
+                "a liveness claim that needs other bounds, and thus a separate proof",
                 report.omittedClaims().get("Alone"));
+        var remainder =
+                ProofRequest.DEFAULT.withLiveness(true).remainderAfter(report).orElseThrow();
+        assertEquals(List.of("Alone"), remainder.propertyNames());
+        assertEquals(Optional.empty(), remainder.remainderAfter(prove(source, remainder)));
         assertTrue(error.toString().contains("which fix nodes to another value"), error::toString);
     }
 

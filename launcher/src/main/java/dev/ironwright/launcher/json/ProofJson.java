@@ -60,6 +60,9 @@ import java.util.stream.Stream;
 /// @param obligations This number of obligations were proved.
 /// @param solverCalls This is the number of solver queries.
 /// @param seconds The work took this number of seconds.
+/// @param safetyProof If the liveness claims need other bounds than the safety claims, the other
+///     keys describe their separate proof. This is then the proof of the safety claims, which has
+///     succeeded.
 public record ProofJson(
         String model,
         String verdict,
@@ -89,7 +92,8 @@ public record ProofJson(
         int comparisons,
         int obligations,
         int solverCalls,
-        double seconds) {
+        double seconds,
+        Optional<ProofJson> safetyProof) {
 
     /// The keys that explain a failed proof. Each is null unless it applies to the verdict.
     ///
@@ -294,7 +298,8 @@ public record ProofJson(
         }
     }
 
-    public static ProofJson of(String modelName, ProofDocument document) {
+    public static ProofJson of(
+            String modelName, ProofDocument document, Optional<ProofDocument> safetyProof) {
         var report = document.proofReport();
         var statistics = report.statistics();
         var findings = report.findings();
@@ -343,7 +348,8 @@ public record ProofJson(
                 statistics.comparisonCount(),
                 statistics.obligationCount(),
                 statistics.solverCallCount(),
-                Json.toSeconds(statistics.elapsed()));
+                Json.toSeconds(statistics.elapsed()),
+                safetyProof.map(it -> of(modelName, it, Optional.empty())));
     }
 
     /// Includes the claims that only an incomplete check suggests to be vacuous.

@@ -150,7 +150,7 @@ public final class ProveCommand implements Command {
         if (expectedVerdict.isPresent()) {
             request = expectedVerdict.get().restrict(request);
         }
-        boolean isJsonOutput = options.outputFormat() == OutputFormat.JSON;
+
         var timeLimit = new TimeLimit(request.timeLimit());
         var model =
                 timeLimit.loadWithinLimit(() ->
@@ -163,36 +163,48 @@ public final class ProveCommand implements Command {
                 options.hasOption(LemmaFile.OPTION)
                         ? Optional.of(LemmaFile.of(modelChoice.modelName(), loadedModel))
                         : Optional.<LemmaFile>empty();
-        if (!isJsonOutput) {
+        if (options.outputFormat() != OutputFormat.JSON) {
             printHeader(modelChoice, options, console);
         }
-        var document =
-                prove(attempt, lemmaPolicy(options, expectedVerdict), console)
-                        .accepting(accepted.kinds());
+        var policy = lemmaPolicy(options, expectedVerdict);
+        var document = prove(attempt, policy, console).accepting(accepted.kinds());
+        var safetyProof = Optional.<ProofDocument>empty();
         var savingNote = Optional.<String>empty();
         try {
             if (lemmaFile.isPresent()) {
                 savingNote = Optional.of(lemmaFile.get().save(document));
             }
+            var remainder = request.remainderAfter(document.proofReport());
+            if (remainder.isPresent() && passes(document, expectedVerdict)) {
+                var next =
+                        new ProofAttempt(
+                                loadedModel, remainder.get().withTimeLimit(timeLimit.timeLeft()));
+                var livenessProof = prove(next, policy, console).accepting(accepted.kinds());
+                safetyProof = Optional.of(document);
+                document = livenessProof;
+                request = remainder.get();
+            }
         } finally {
             // If saving fails, the report still has the lemmas.
-            if (isJsonOutput) {
-                console.print(Json.serialize(ProofJson.of(modelChoice.modelName(), document)));
-            } else {
-                printReport(
-                        new TerminalProofReport(document, savingNote.isPresent()),
-                        options.hasOption("--details"),
-                        console);
-            }
+            printReports(
+                    modelChoice, safetyProof, document, savingNote.isPresent(), options, console);
         }
         console.out().flush();
         savingNote.ifPresent(console::printErr);
-        request.emitDirectory().ifPresent(it -> explainMissingQueries(it, document, console));
+        if (request.emitDirectory().isPresent()) {
+            explainMissingQueries(request.emitDirectory().get(), document, console);
+        }
         var exitCode = exitCode(document, expectedVerdict, console);
         if (pageFile.isPresent() && exitCode != ExitCode.INTERRUPTED) {
             pageFile.get().write(model, request, document, console);
         }
         return exitCode;
+    }
+
+    private static boolean passes(ProofDocument proved, Optional<ExpectedProofVerdict> expected) {
+        return expected.map(it ->
+                        it.findMismatch(proved).isEmpty() && it.doubtsLeftIn(proved).isEmpty())
+                .orElse(proved.unacceptedDoubts().isEmpty());
     }
 
     private static void explainMissingQueries(
@@ -327,6 +339,35 @@ public final class ProveCommand implements Command {
                         "  " + style.dim("rerun: ") + rerunCommand,
                         ""));
         console.out().flush();
+    }
+
+    private static void printReports(
+            ModelChoice modelChoice,
+            Optional<ProofDocument> safetyProof,
+            ProofDocument last,
+            boolean hasSavedLemmas,
+            ParsedOptions options,
+            Console console) {
+        if (options.outputFormat() == OutputFormat.JSON) {
+            console.print(Json.serialize(ProofJson.of(modelChoice.modelName(), last, safetyProof)));
+            return;
+        }
+        boolean hasDetails = options.hasOption("--details");
+        if (safetyProof.isPresent()) {
+            printReport(
+                    new TerminalProofReport(safetyProof.get(), hasSavedLemmas),
+                    hasDetails,
+                    console);
+            console.print(
+                    List.of(
+                            "",
+                            console.outStyle().bold("Separate proof of the liveness claims"),
+                            ""));
+        }
+        printReport(
+                new TerminalProofReport(last, hasSavedLemmas && safetyProof.isEmpty()),
+                hasDetails,
+                console);
     }
 
     /// Prints the report, on standard error if the proof could not be attempted.
