@@ -24,6 +24,11 @@ final class Exploration {
     /// walks may add half as much.
     static final long MAX_WORK = 50_000_000;
 
+    /// The number of levels at which the search ends, unless the counterexample is longer. A queue
+    /// or a log can grow with each level, which the [Budget] does not see, so a narrow graph would
+    /// take quadratic time and memory.
+    private static final int MAX_RADIUS = 200;
+
     /// The ranking for short counterexamples was developed on shorter ones than this, and fails on most
     /// of this length.
     private static final int DEEP_STEPS = 19;
@@ -60,7 +65,11 @@ final class Exploration {
         replay(trace);
         int next = 0;
         int levelEnd = queue.size();
-        while (next < queue.size() && size < SIZE && budget.spent() < MAX_WORK) {
+        int maxRadius = Math.max(MAX_RADIUS, trace.length());
+        while (next < queue.size()
+                && size < SIZE
+                && radius < maxRadius
+                && budget.spent() < MAX_WORK) {
             if (next == levelEnd) {
                 radius++;
                 levelEnd = queue.size();

@@ -150,6 +150,44 @@ class SuspectsTest {
     }
 
     @Test
+    void searchDoesNotFollowAQueueThatGrowsForever() {
+        var source =
+                """
+                import dev.ironwright.protocols.*;
+                public class Ticket implements Protocol<Ticket.Bounds> {
+                  record Bounds() {}
+                  record Host(boolean holds) {}
+                  record Pass() implements Message {}
+                  public Setup setup(Bounds bounds) {
+                    return new Setup().hosts(Host.class, 3, at -> Outcome.to(new Host(at.index() == 0)))
+                        .over(Network.UNORDERED);
+                  }
+                  record HandOn() implements HostAction<Host> {
+                    public Outcome<Host> step(Host self, Local at) {
+                      return self.holds ? to(self).send(at.next(), new Pass()) : skip("has no ticket");
+                    }
+                  }
+                  record Take() implements Receive<Host, Pass> {
+                    public Outcome<Host> step(Host self, Packet<Pass> in, Local at) { return to(new Host(true)); }
+                  }
+                  record OneTicket(At<Host> a, At<Host> b) implements Invariant {
+                    public boolean holds() { return a.equals(b) || !(a.state().holds && b.state().holds); }
+                  }
+                }
+                """;
+        var instance =
+                Loader.compile(List.of(new SourceFile("Ticket.java", source)))
+                        .model()
+                        .within(Map.of(), Optional.empty());
+
+        var suspects =
+                Suspects.find(instance, counterexample(instance), "OneTicket", new Control());
+
+        assertEquals(Basis.PARTIAL, suspects.basis());
+        assertTrue(suspects.stateCount() < 1_000, suspects::toString);
+    }
+
+    @Test
     void graphIsTooThinIfTheSearchCannotLeaveTheCounterexample() {
         var instance = instance(Map.of());
         var trace = counterexample(instance);
