@@ -5,12 +5,16 @@ import dev.ironwright.protocols.Theorem;
 import dev.ironwright.samples.ironkv.DelegationInvariants.EachKeyClaimedInExactlyOnePlace;
 import dev.ironwright.samples.ironkv.DelegationInvariants.HostsStoreOnlyOwnedKeys;
 
-/// The claims that `prove iron-kv` proves by default.
+/// The claims that `prove iron-kv` proves by default, and with `--liveness`.
 @ProofOnly
 @Theorem(
         set = "lossy=false",
         guesses = false,
         sufficesForExport = true,
+        liveness = {
+            DeliveryProgress.EveryMessageIsDelivered.class,
+            DeliveryProgress.EveryDeliveryIsAcknowledged.class
+        },
         value = {
             EachKeyClaimedInExactlyOnePlace.class,
             HostsStoreOnlyOwnedKeys.class,
