@@ -22,8 +22,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.BlockingDeque;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 
 /// Shows the status of local servers every second, and executes commands that the user types.
@@ -36,7 +36,7 @@ public final class LocalClusterMonitor {
     private static final String QUIT_COMMAND = "quit";
     private static final String STARTING_STATUS = "is starting";
     private static final String REQUEST_COMMAND_PREFIX = "ask ";
-    private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /// Ends each warning about a faulty state machine in a server's log.
     private static final String MACHINE_ADVICE = "\"Correcting a state machine\" in the manual.";
@@ -45,7 +45,7 @@ public final class LocalClusterMonitor {
     private final StatusDisplay screen;
     private final Set<HostName> killedServers = new HashSet<>();
     private final Set<HostName> leaders = new HashSet<>();
-    private final BlockingQueue<String> pendingCommands = new LinkedBlockingQueue<>();
+    private final BlockingDeque<String> pendingCommands = new LinkedBlockingDeque<>();
     private Optional<LoadGenerator> loadGenerator = Optional.empty();
     private long longestTimerSeconds;
     private boolean hasWarnedOfMachine;
@@ -58,7 +58,7 @@ public final class LocalClusterMonitor {
 
     /// Asks [#watchServers] to return. Thread-safe.
     public void stop() {
-        pendingCommands.add(QUIT_COMMAND);
+        pendingCommands.addFirst(QUIT_COMMAND);
     }
 
     /// Queues a command that the user typed. Thread-safe.
@@ -182,9 +182,11 @@ public final class LocalClusterMonitor {
     private boolean awaitStart() throws InterruptedException {
         while (servers.configuration().servers().stream()
                 .anyMatch(server -> serverStateText(server).equals(STARTING_STATUS))) {
-            if (!executeCommandsUntil(System.nanoTime() + POLL_INTERVAL_NANOS)) {
+            // Other commands wait, because a piped request would time out on a slow computer.
+            if (QUIT_COMMAND.equals(pendingCommands.peek())) {
                 return false;
             }
+            Thread.sleep(POLL_INTERVAL);
         }
         return true;
     }

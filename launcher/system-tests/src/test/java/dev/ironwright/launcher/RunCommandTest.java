@@ -98,6 +98,17 @@ class RunCommandTest {
     }
 
     @Test
+    void pipedRequestIsAnsweredBeforeTheClusterQuits() throws Exception {
+        var launched = CommandProcess.of(List.of("run", "iron-rsl", "--local", "3"));
+        try (var in = launched.process().outputWriter()) {
+            in.write("ask x=7\nquit\n");
+        }
+        var run = launched.run();
+        assertTrue(run.out().lines().anyMatch(it -> it.matches("\\d+")), run::out);
+        assertEquals(0, run.exit());
+    }
+
+    @Test
     void durableServerLogsASendToItselfWithoutOtherOutput() throws Exception {
         var source =
                 """
