@@ -89,6 +89,7 @@
     <sat4j.version>2.3.6</sat4j.version>
     <!-- Version 5 needs glibc 2.38, which Debian 12 lacks. The solver strategy is tuned for this version; see docs/internals/prover.md. -->
     <z3.version>4.14.1</z3.version>
+    <!-- Version 6 changes the result of TreePVector.minusAll, so users' stored journals could replay differently. -->
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <richtextfx.version>0.11.7</richtextfx.version>
