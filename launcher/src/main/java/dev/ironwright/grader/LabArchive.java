@@ -74,7 +74,7 @@ public record LabArchive(String rootFolderName, Handout handout, Optional<Path> 
             try (var zipFileSystem =
                     FileSystems.newFileSystem(
                             archive, Map.of("enablePosixFileAttributes", "true"))) {
-                copyTree(zipFileSystem.getPath("/ironwright"), root.resolve(PROGRAM_FOLDER));
+                copyProgram(zipFileSystem.getPath("/ironwright"), root.resolve(PROGRAM_FOLDER));
             }
             return;
         }
@@ -89,13 +89,13 @@ public record LabArchive(String rootFolderName, Handout handout, Optional<Path> 
             if (tarProcess.onExit().join().exitValue() != 0) {
                 throw new IOException("tar cannot unpack " + archive);
             }
-            copyTree(unpackFolder.resolve("ironwright"), root.resolve(PROGRAM_FOLDER));
+            copyProgram(unpackFolder.resolve("ironwright"), root.resolve(PROGRAM_FOLDER));
         } finally {
             MoreFiles.deleteRecursively(unpackFolder, RecursiveDeleteOption.ALLOW_INSECURE);
         }
     }
 
-    private static void copyTree(Path sourceFolder, Path targetFolder) throws IOException {
+    private static void copyProgram(Path sourceFolder, Path targetFolder) throws IOException {
         if (!Files.isDirectory(sourceFolder)) {
             throw new LabException(
                     "--program requires an archive built by ./ironwright package;"
@@ -103,7 +103,8 @@ public record LabArchive(String rootFolderName, Handout handout, Optional<Path> 
                             + sourceFolder);
         }
         try (var paths = Files.walk(sourceFolder)) {
-            for (var file : paths.toList()) {
+            for (var file :
+                    paths.filter(it -> !isLabMaterial(sourceFolder.relativize(it))).toList()) {
                 var targetFile = targetFolder.resolve(sourceFolder.relativize(file).toString());
                 if (Files.isDirectory(file)) {
                     Files.createDirectories(targetFile);
@@ -118,5 +119,12 @@ public record LabArchive(String rootFolderName, Handout handout, Optional<Path> 
                 }
             }
         }
+    }
+
+    /// The package's course has the hidden claims of its labs, and only its README is public.
+    private static boolean isLabMaterial(Path file) {
+        return file.startsWith("course")
+                && file.getNameCount() > 1
+                && !(file.getNameCount() == 2 && file.endsWith("README.md"));
     }
 }

@@ -182,6 +182,30 @@ class CourseTest {
     }
 
     @Test
+    void includedProgramLacksTheHiddenPartsOfItsCourse() throws IOException {
+        var program = folder.resolve("ironwright.zip");
+        try (var zip = FileSystems.newFileSystem(program, java.util.Map.of("create", "true"))) {
+            for (var name :
+                    List.of(
+                            "course/README.md",
+                            "course/lock/lab.json",
+                            "course/lock/hidden/Rules.java",
+                            "docs/course.md")) {
+                var file = zip.getPath("/ironwright", name);
+                Files.createDirectories(file.getParent());
+                Files.createFile(file);
+            }
+        }
+        assertEquals(0, pack("--program", program.toString()).exit());
+        assertEquals(
+                List.of("/lock/program/course/README.md", "/lock/program/docs/course.md"),
+                packed().stream()
+                        .filter(it -> it.matches("/lock/program/.*\\..*"))
+                        .sorted()
+                        .toList());
+    }
+
+    @Test
     @EnabledOnOs(OS.LINUX)
     void archiveNamesThePlatformOfItsProgramAndWarnsOnAnother() throws IOException {
         var program = folder.resolve("renamed.zip");
