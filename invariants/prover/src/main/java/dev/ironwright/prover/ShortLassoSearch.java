@@ -1,11 +1,16 @@
 package dev.ironwright.prover;
 
+import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.estimate.UnboundedFieldDetector;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.liveness.LivenessChecker;
 import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.protocols.AssumedBound;
+import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.prover.validation.ModelSizes;
 
 import java.util.List;
@@ -26,9 +31,59 @@ record ShortLassoSearch(ModelSizes sizes, TimeBudget budget, Consumer<String> pr
         progressListener.accept("searching for a lasso with " + size.description());
         var plan = new ShortSearch(maxStates, budget).planFor(size).withMaxDepth(MAX_DEPTH);
         var instance = size.instance().claiming(List.of(claim.name()));
+        var search = check(instance, plan);
+        // A proof ignores an assumed limit on copies, so a counterexample must not need it either.
         return Optional.of(
-                UnboundedFieldDetector.disabledDuring(
-                        () -> LivenessChecker.check(instance, plan, budget.control(), _ -> {})));
+                refutes(search.report().verdict())
+                        ? withPlainLimitsOnCopies(instance)
+                                .map(it -> check(it, plan))
+                                .orElse(search)
+                        : search);
+    }
+
+    private LivenessReport check(Instance instance, Plan plan) {
+        return UnboundedFieldDetector.disabledDuring(
+                () -> LivenessChecker.check(instance, plan, budget.control(), _ -> {}));
+    }
+
+    private static boolean refutes(Verdict verdict) {
+        return verdict instanceof Verdict.NotLive || verdict instanceof Verdict.BrokenLink;
+    }
+
+    /// Returns an instance that does not assume its limits on copies, or empty if it assumes none.
+    private static Optional<Instance> withPlainLimitsOnCopies(Instance instance) {
+        var limits =
+                Values.map(
+                        Values.filter(instance.model().claims(), ClaimType::readsCopies),
+                        ClaimType::record);
+        var setup = instance.setup();
+        var kept =
+                Values.filter(
+                        setup.assumptions(),
+                        it ->
+                                !(it instanceof AssumedBound bound
+                                        && bound.constraint()
+                                                .filter(limits::contains)
+                                                .isPresent()));
+        if (kept.size() == setup.assumptions().size()) {
+            return Optional.empty();
+        }
+        var plainSetup =
+                new Setup(
+                        setup.roles(),
+                        setup.network(),
+                        setup.shared(),
+                        setup.ghost(),
+                        setup.agreements(),
+                        kept);
+        return Optional.of(
+                new Instance(
+                        instance.model(),
+                        instance.bounds(),
+                        plainSetup,
+                        instance.hosts(),
+                        instance.actions(),
+                        instance.domains()));
     }
 
     /// Returns the outcome of a proof if a search at this size has refuted the claim.
@@ -36,9 +91,7 @@ record ShortLassoSearch(ModelSizes sizes, TimeBudget budget, Consumer<String> pr
             LivenessReport search, ClaimType claim, ModelSizes.SizedInstance size) {
         var verdict = search.report().verdict();
         boolean isViolation =
-                verdict instanceof Verdict.NotLive
-                        || verdict instanceof Verdict.BrokenLink
-                        || (verdict instanceof Verdict.Failed && !sizes.exceedsBase(size));
+                refutes(verdict) || (verdict instanceof Verdict.Failed && !sizes.exceedsBase(size));
         return isViolation
                 ? Optional.of(
                         new ProofOutcome.Violated(LivenessRun.obligationOf(claim), search.report()))

@@ -9,6 +9,7 @@ import static dev.ironwright.prover.TestModels.withMembers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Tag;
@@ -147,6 +148,28 @@ class RecurrenceProofsTest {
                                         + " Few."),
                 report::toString);
         assertFalse(unfair.isProved());
+    }
+
+    @Tag("integration")
+    @Test
+    void lassoThatNeedsTheAssumedLimitOnCopiesIsNoCounterexample() {
+        var source =
+                withMembers(
+                        MODEL,
+                        """
+                        record Arrives(At<Receiver> receiver) implements Eventually {
+                            public boolean holds() { return receiver.state().done; }
+                        }
+                        """);
+        source = edited(source, "record Few(Inbox<", "record Few(PacketCopies<");
+        source = edited(source, "all.size() <= 2", "all.size() == 0");
+        source = edited(source, ".fairLoss()", ".fairLoss().assume(\"no copies\", Few.class)");
+
+        var report =
+                TestModels.prove(source, ProofRequest.DEFAULT.withProperties(List.of("Arrives")));
+
+        assertInstanceOf(ProofOutcome.Undecided.class, report.outcome());
+        assertTrue(report.toString().contains("lemmas that implement Recurs"), report::toString);
     }
 
     static Stream<String> claimsWithoutFairLoss() {

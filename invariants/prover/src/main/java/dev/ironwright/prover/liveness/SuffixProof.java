@@ -393,6 +393,9 @@ final class SuffixProof {
                                 .formatted(method.getName()));
             }
         }
+        if (fairness.mayDeclareFairLoss()) {
+            advice.append(" A proof uses fairLoss only through lemmas that implement Recurs.");
+        }
         if (!suffix.interruptedSteps().isEmpty()) {
             advice.append(
                     " Strong fairness may be missing for %s, which other steps can disable."

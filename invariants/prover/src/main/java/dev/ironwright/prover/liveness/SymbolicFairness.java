@@ -335,6 +335,10 @@ public final class SymbolicFairness {
         return sentences;
     }
 
+    boolean mayDeclareFairLoss() {
+        return layout.network().loses() && !declares("fairLoss").isFalse();
+    }
+
     /// Returns the condition that the condition of a declaration throws.
     Term fails(SymbolicState state) {
         return or(
