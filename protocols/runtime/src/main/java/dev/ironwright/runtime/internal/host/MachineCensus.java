@@ -12,6 +12,6 @@ public interface MachineCensus {
     /// For a host that is recovered without a network.
     MachineCensus NO_PEERS = _ -> List.of();
 
-    /// @param digest the machine's part of a [CodeDigest]
+    /// Returns the reachable peers whose machine has this part of a [CodeDigest].
     List<HostName> peersWithMachine(String digest) throws IOException;
 }
