@@ -33,7 +33,6 @@ while [ $# -gt 0 ]; do
   case $1 in
   --only) only=$2 && shift ;;
   --repeat) repeat=$2 && shift ;;
-  --peers) shift ;; # was needed for SPIN
   --tlc) tlc=$(cd "$(dirname "$2")" && pwd)/$(basename "$2") && shift ;;
   --ports) ports=$2 && shift ;;
   --growth) growth=$2 && shift ;;
