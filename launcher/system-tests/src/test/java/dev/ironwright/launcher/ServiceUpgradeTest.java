@@ -237,12 +237,16 @@ class ServiceUpgradeTest {
     void statusShowsWhyAReplicaIsRejected() throws Exception {
         try (var cluster = operate(DOLLARS)) {
             cluster.awaitHealthy();
-            cluster.stop(2);
+            // A replica with another machine starts only while it can reach no peer.
+            for (int i = 0; i < 3; i++) {
+                cluster.stop(i);
+            }
             var name = cluster.configuration.servers().get(2);
             cluster.running.put(
                     2,
                     RunningServer.start(
                             TypedServices.codeOf(TAGGED), name, cluster.configuration, _ -> {}));
+            cluster.start(0, 1);
             awaitStatus(cluster, "replica0 reports that replica2 is rejected: its code is");
             cluster.run("request", "1");
             awaitStatus(cluster, "A serving majority rejects replica2.");
