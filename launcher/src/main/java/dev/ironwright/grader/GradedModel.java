@@ -158,22 +158,7 @@ record GradedModel(
     }
 
     private static Instance withoutMayStop(Instance instance) {
-        var setup = instance.setup();
-        var otherAssumptions =
-                setup.assumptions().stream().filter(it -> !(it instanceof Setup.MayStop)).toList();
-        return new Instance(
-                instance.model(),
-                instance.bounds(),
-                new Setup(
-                        setup.roles(),
-                        setup.network(),
-                        setup.shared(),
-                        setup.ghost(),
-                        setup.agreements(),
-                        otherAssumptions),
-                instance.hosts(),
-                instance.actions(),
-                instance.domains());
+        return instance.withoutAssumptions(Setup.MayStop.class::isInstance);
     }
 
     private boolean isGradedClaimFile(String fileName, LabLevel level) {

@@ -7,8 +7,7 @@ import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.liveness.LivenessChecker;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.protocols.AssumedBound;
-import dev.ironwright.protocols.Setup;
-import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.Assumption;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.prover.validation.ModelSizes;
@@ -33,12 +32,11 @@ record ShortLassoSearch(ModelSizes sizes, TimeBudget budget, Consumer<String> pr
         var instance = size.instance().claiming(List.of(claim.name()));
         var search = check(instance, plan);
         // A proof ignores an assumed limit on copies, so a counterexample must not need it either.
+        var plain = instance.withoutAssumptions(it -> limitsCopies(it, instance));
+        boolean assumesLimit =
+                plain.setup().assumptions().size() < instance.setup().assumptions().size();
         return Optional.of(
-                refutes(search.report().verdict())
-                        ? withPlainLimitsOnCopies(instance)
-                                .map(it -> check(it, plan))
-                                .orElse(search)
-                        : search);
+                assumesLimit && refutes(search.report().verdict()) ? check(plain, plan) : search);
     }
 
     private LivenessReport check(Instance instance, Plan plan) {
@@ -50,40 +48,12 @@ record ShortLassoSearch(ModelSizes sizes, TimeBudget budget, Consumer<String> pr
         return verdict instanceof Verdict.NotLive || verdict instanceof Verdict.BrokenLink;
     }
 
-    /// Returns an instance that does not assume its limits on copies, or empty if it assumes none.
-    private static Optional<Instance> withPlainLimitsOnCopies(Instance instance) {
-        var limits =
-                Values.map(
-                        Values.filter(instance.model().claims(), ClaimType::readsCopies),
-                        ClaimType::record);
-        var setup = instance.setup();
-        var kept =
-                Values.filter(
-                        setup.assumptions(),
-                        it ->
-                                !(it instanceof AssumedBound bound
-                                        && bound.constraint()
-                                                .filter(limits::contains)
-                                                .isPresent()));
-        if (kept.size() == setup.assumptions().size()) {
-            return Optional.empty();
-        }
-        var plainSetup =
-                new Setup(
-                        setup.roles(),
-                        setup.network(),
-                        setup.shared(),
-                        setup.ghost(),
-                        setup.agreements(),
-                        kept);
-        return Optional.of(
-                new Instance(
-                        instance.model(),
-                        instance.bounds(),
-                        plainSetup,
-                        instance.hosts(),
-                        instance.actions(),
-                        instance.domains()));
+    private static boolean limitsCopies(Assumption assumption, Instance instance) {
+        return assumption instanceof AssumedBound bound
+                && instance.model().claims().stream()
+                        .anyMatch(it ->
+                                it.readsCopies()
+                                        && bound.constraint().equals(Optional.of(it.record())));
     }
 
     /// Returns the outcome of a proof if a search at this size has refuted the claim.
