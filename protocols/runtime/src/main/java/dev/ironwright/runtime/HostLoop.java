@@ -195,7 +195,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
         if (options.hasPredecessor()) {
             host.formation.expectPredecessor();
         }
-        journal.replay(host.journalReplayer(options.machineCensus()));
+        journal.replay(host.journalReplayer(options.peerMachines()));
         host.chooseInitialState();
         host.reportRecovery(options.reports());
         if (journal instanceof NoJournal) {

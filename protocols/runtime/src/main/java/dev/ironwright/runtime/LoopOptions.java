@@ -1,6 +1,6 @@
 package dev.ironwright.runtime;
 
-import dev.ironwright.runtime.internal.host.MachineCensus;
+import dev.ironwright.runtime.internal.host.PeerMachines;
 
 import java.util.Set;
 import java.util.function.Consumer;
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 /// @param admitted the incarnations allowed to replace a server that lost its data directory
 /// @param reports receives warnings, one line each
 /// @param hasPredecessor whether a server without data waits for the state of another cluster
-/// @param machineCensus consulted before the data is converted for another state machine
+/// @param peerMachines consulted before the data is converted for another state machine
 public record LoopOptions(
         int packetsPerTurn,
         int clientPackets,
@@ -22,7 +22,7 @@ public record LoopOptions(
         Set<Long> admitted,
         Consumer<String> reports,
         boolean hasPredecessor,
-        MachineCensus machineCensus) {
+        PeerMachines peerMachines) {
 
     public LoopOptions {
         admitted = Set.copyOf(admitted);
@@ -43,7 +43,7 @@ public record LoopOptions(
                 admitted,
                 reports,
                 hasPredecessor,
-                machineCensus);
+                peerMachines);
     }
 
     /// Returns a copy for a server whose cluster continues another, or does not.
@@ -55,10 +55,10 @@ public record LoopOptions(
                 admitted,
                 reports,
                 isSuccessor,
-                machineCensus);
+                peerMachines);
     }
 
-    LoopOptions withMachineCensus(MachineCensus census) {
+    LoopOptions withPeerMachines(PeerMachines peerMachines) {
         return new LoopOptions(
                 packetsPerTurn,
                 clientPackets,
@@ -66,13 +66,13 @@ public record LoopOptions(
                 admitted,
                 reports,
                 hasPredecessor,
-                census);
+                peerMachines);
     }
 
     /// Returns the defaults: 256 packets per turn, 10,000 queued client packets and 64 MiB per
     /// peer.
     public static LoopOptions defaults(Consumer<String> warningSink) {
         return new LoopOptions(
-                256, 10_000, 64L << 20, Set.of(), warningSink, false, MachineCensus.NO_PEERS);
+                256, 10_000, 64L << 20, Set.of(), warningSink, false, PeerMachines.NO_PEERS);
     }
 }

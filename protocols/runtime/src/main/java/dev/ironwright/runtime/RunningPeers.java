@@ -1,6 +1,6 @@
 package dev.ironwright.runtime;
 
-import dev.ironwright.runtime.internal.host.MachineCensus;
+import dev.ironwright.runtime.internal.host.PeerMachines;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Queries the other servers of a cluster before this one has recovered its data.
-record RunningPeers(ClusterConfiguration configuration, HostName self) implements MachineCensus {
+record RunningPeers(ClusterConfiguration configuration, HostName self) implements PeerMachines {
 
     /// A peer that is starting too accepts the connection, but does not respond.
     private static final Duration TIMEOUT = Duration.ofSeconds(2);

@@ -274,7 +274,7 @@ public final class RunningServer implements AutoCloseable {
                 LoopOptions.defaults(resources.warningSink)
                         .withBytesPerPeer(limits.queueBytes(setup.code().toleratesLoss()))
                         .withPredecessor(configuration.predecessor().isPresent())
-                        .withMachineCensus(new RunningPeers(configuration, setup.self()));
+                        .withPeerMachines(new RunningPeers(configuration, setup.self()));
         var hostLoop =
                 LargeStack.callSteps(() ->
                         HostLoop.open(

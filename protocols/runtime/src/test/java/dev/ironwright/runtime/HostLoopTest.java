@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ironwright.runtime.disk.NoJournal;
-import dev.ironwright.runtime.internal.host.MachineCensus;
+import dev.ironwright.runtime.internal.host.PeerMachines;
 import dev.ironwright.runtime.internal.io.HeapLimits;
 import dev.ironwright.runtime.internal.session.RequestFailure;
 
@@ -65,7 +65,7 @@ class HostLoopTest {
     private void start(HostName name, long incarnation, Set<Long> admitted) throws IOException {
         var options =
                 new LoopOptions(
-                        10, 10, 1 << 20, admitted, reports::add, false, MachineCensus.NO_PEERS);
+                        10, 10, 1 << 20, admitted, reports::add, false, PeerMachines.NO_PEERS);
         var setup = new HostSetup(code, name, names, Map.of());
         loops.put(
                 name,

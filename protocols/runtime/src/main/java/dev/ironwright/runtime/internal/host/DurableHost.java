@@ -155,12 +155,12 @@ public final class DurableHost {
 
     /// Returns the handler that restores this host from its journal.
     public Journal.Replay journalReplayer() {
-        return journalReplayer(MachineCensus.NO_PEERS);
+        return journalReplayer(PeerMachines.NO_PEERS);
     }
 
     /// Returns the handler for a server whose peers may be running.
-    public Journal.Replay journalReplayer(MachineCensus census) {
-        return new JournalReplayer(this, setup, census);
+    public Journal.Replay journalReplayer(PeerMachines peerMachines) {
+        return new JournalReplayer(this, setup, peerMachines);
     }
 
     /// Returns all servers, including this one, in configuration order.

@@ -40,10 +40,10 @@ final class JournalReplayer implements Journal.Replay {
 
     private boolean isHalted;
 
-    private final MachineCensus census;
+    private final PeerMachines peerMachines;
 
-    JournalReplayer(DurableHost durableHost, HostSetup setup, MachineCensus census) {
-        this.census = census;
+    JournalReplayer(DurableHost durableHost, HostSetup setup, PeerMachines peerMachines) {
+        this.peerMachines = peerMachines;
         this.durableHost = durableHost;
         this.setup = setup;
         upgrade = new UpgradeCheck(setup, Map.of(), Map.of(), false);
@@ -102,7 +102,7 @@ final class JournalReplayer implements Journal.Replay {
     public Optional<Journal.Migration> finish() throws IOException {
         requireKnownMachine();
         if (!durableHost.formation.isWaiting()) {
-            upgrade.requireStoppedPeers(census);
+            upgrade.requireStoppedPeers(peerMachines);
         }
         durableHost.time.finishRecovery(upgrade, isClockReset);
         var stored = upgrade.storedProperties();

@@ -175,7 +175,7 @@ public record UpgradeCheck(
 
     /// Rejects a new machine while a peer still runs the one that wrote the data. That is a rolling
     /// upgrade without `upgradingFrom`, after which the peers would reject this server.
-    void requireStoppedPeers(MachineCensus census) throws IOException {
+    void requireStoppedPeers(PeerMachines peerMachines) throws IOException {
         var stored = CodeDigest.in(storedProperties).map(CodeDigest::machine);
         if (isForced
                 || stored.isEmpty()
@@ -184,7 +184,7 @@ public record UpgradeCheck(
                 || stored.equals(CodeDigest.in(currentProperties).map(CodeDigest::machine))) {
             return;
         }
-        var peers = census.peersWithMachine(stored.get());
+        var peers = peerMachines.peersWithMachine(stored.get());
         if (!peers.isEmpty()) {
             throw new IOException(
                     "the state machine has changed, but the previous one still runs on %s. The data is unchanged. To change the machine one server at a time, the new jar must call upgradingFrom; see \"Upgrading a running service\" in the manual. Otherwise start %s with the previous jar, and then stop all servers before you upgrade."

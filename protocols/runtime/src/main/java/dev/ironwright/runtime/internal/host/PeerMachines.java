@@ -7,10 +7,10 @@ import java.util.List;
 
 /// Finds the peers that currently run a state machine.
 @FunctionalInterface
-public interface MachineCensus {
+public interface PeerMachines {
 
     /// For a host that is recovered without a network.
-    MachineCensus NO_PEERS = _ -> List.of();
+    PeerMachines NO_PEERS = _ -> List.of();
 
     /// Returns the reachable peers whose machine has this part of a [CodeDigest].
     List<HostName> peersWithMachine(String digest) throws IOException;
