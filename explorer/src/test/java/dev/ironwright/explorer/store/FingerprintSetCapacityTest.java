@@ -11,6 +11,7 @@ import com.google.common.collect.TreeRangeSet;
 
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -116,6 +117,7 @@ class FingerprintSetCapacityTest {
         assertEquals(31, FingerprintSet.capacity() / 1_000_000_000, "the documented limit");
     }
 
+    @Tag("integration")
     @Test
     void setCommitsExactlyTheMemoryThatItUses() {
         var fingerprints = random.longs(1_000_000).toArray();
@@ -128,6 +130,7 @@ class FingerprintSetCapacityTest {
         assertTrue(memory.isReleased);
     }
 
+    @Tag("integration")
     @Test
     void failedCommitLosesNoFingerprint() {
         var fingerprints = random.longs(200_000).toArray();
@@ -143,6 +146,7 @@ class FingerprintSetCapacityTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void setThatCannotCommitItsFirstSlotsReleasesItsAddresses() {
         memory.commitLimit = 1;
