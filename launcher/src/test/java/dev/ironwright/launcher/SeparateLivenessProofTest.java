@@ -65,6 +65,21 @@ class SeparateLivenessProofTest {
     }
 
     @Test
+    void queriesOfBothProofsAreKept() throws IOException {
+        var alone = folder.resolve("alone");
+        var both = folder.resolve("both");
+
+        assertEquals(0, Run.of("prove", write(BELL), "--emit", alone.toString()).exit());
+        assertEquals(
+                0, Run.of("prove", write(BELL), "--liveness", "--emit", both.toString()).exit());
+
+        assertEquals(
+                Files.readString(alone.resolve("index.json")),
+                Files.readString(both.resolve("index.json")));
+        assertTrue(Files.readString(both.resolve("liveness/index.json")).contains("Rings"));
+    }
+
+    @Test
     void falseLivenessClaimFailsTheCommand() throws IOException {
         var run = Run.of("prove", write(BELL.replace(".weaklyFair(Ring.class)", "")), "--liveness");
 

@@ -104,9 +104,15 @@ public record ProofRequest(
         var names =
                 Maps.filterValues(report.omittedClaims(), ClaimSelection.OTHER_BOUNDS::equals)
                         .keySet();
-        return report.isProved() && !names.isEmpty()
-                ? Optional.of(withLiveness(false).withProperties(List.copyOf(names)))
-                : Optional.empty();
+        if (!report.isProved() || names.isEmpty()) {
+            return Optional.empty();
+        }
+        var remainder = withLiveness(false).withProperties(List.copyOf(names));
+        // In the same folder, its queries would replace those of the first proof.
+        return Optional.of(
+                emitDirectory
+                        .map(it -> remainder.withEmitDirectory(it.resolve("liveness")))
+                        .orElse(remainder));
     }
 
     public ProofRequest withKeptMaximums(List<String> boundNames) {
