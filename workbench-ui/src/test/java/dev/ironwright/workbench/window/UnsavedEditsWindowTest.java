@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /// Checks that edits survive external file changes, closing the window and crashes.
 @Tag("integration")
@@ -186,9 +187,7 @@ class UnsavedEditsWindowTest {
             window.until("the kept text", () -> containsBackupWith(backups, "mine"));
         }
         // Rename the backup, because a running process's own backup is not offered.
-        try (var files = Files.list(backups)) {
-            Files.move(files.findFirst().orElseThrow(), backups.resolve("1-1.unsaved"));
-        }
+        Files.move(backupsIn(backups).getFirst(), backups.resolve("1-1.unsaved"));
         Files.writeString(file, "// theirs\n" + Relays.text());
         try (var window = new OpenWindow(Theme.DARK, 1280, 800, settings())) {
             window.until("the question", () -> showsDialog(window));
@@ -201,7 +200,7 @@ class UnsavedEditsWindowTest {
             window.press(KeyCode.CONTROL, KeyCode.S);
             window.until("the save", () -> !dirty(window));
             assertTrue(Files.readString(file).startsWith("mine"));
-            window.until("an empty folder", () -> !containsBackupWith(backups, ""));
+            window.until("an empty folder", () -> backupsIn(backups).isEmpty());
         }
     }
 
@@ -214,12 +213,21 @@ class UnsavedEditsWindowTest {
     }
 
     private static boolean containsBackupWith(Path folder, String text) {
+        var files = backupsIn(folder);
+        try {
+            return !files.isEmpty() && Files.readString(files.getFirst()).contains(text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Reads only the names, because the window may delete a backup at any time after a save.
+    private static List<Path> backupsIn(Path folder) {
         if (!Files.isDirectory(folder)) {
-            return false;
+            return List.of();
         }
         try (var files = Files.list(folder)) {
-            var file = files.filter(each -> each.toString().endsWith(".unsaved")).findFirst();
-            return file.isPresent() && Files.readString(file.get()).contains(text);
+            return files.filter(each -> each.toString().endsWith(".unsaved")).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
