@@ -76,7 +76,10 @@ class SeparateLivenessProofTest {
         assertEquals(
                 Files.readString(alone.resolve("index.json")),
                 Files.readString(both.resolve("index.json")));
-        assertTrue(Files.readString(both.resolve("liveness/index.json")).contains("Rings"));
+        assertTrue(Files.readString(both.resolve("liveness/index.json")).contains("proved"));
+        try (var files = Files.list(both.resolve("liveness"))) {
+            assertTrue(files.anyMatch(it -> it.getFileName().toString().contains("Rings")));
+        }
     }
 
     @Test
