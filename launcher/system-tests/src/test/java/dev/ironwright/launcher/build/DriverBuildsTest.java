@@ -1,7 +1,6 @@
 package dev.ironwright.launcher.build;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.BeforeAll;
@@ -46,7 +45,7 @@ class DriverBuildsTest {
     void driverWorksInASingleModule() throws Exception {
         var output = maven("test", 0);
         assertTrue(output.contains(ALL_PASSED), output);
-        assertFalse(output.contains("[WARNING]"), output);
+        Processes.assertNoMavenWarnings(output);
     }
 
     @Test

@@ -169,7 +169,7 @@ class PackagesTest {
                 installFolder().resolve("ironwright"), RecursiveDeleteOption.ALLOW_INSECURE);
         var output = maven(movedProject, System.getProperty("java.home"), "test");
         assertTrue(output.contains("Tests run: 2, Failures: 0, Errors: 0"), output);
-        assertFalse(output.contains("[WARNING]"), output);
+        Processes.assertNoMavenWarnings(output);
     }
 
     @Test

@@ -35,6 +35,17 @@ final class Processes {
         }
     }
 
+    /// Asserts that Maven printed no warning about a project.
+    static void assertNoMavenWarnings(String output) {
+        // Maven also warns if a mirror of Maven Central refuses the optional list of its prefixes.
+        var warnings =
+                output.lines()
+                        .filter(it -> it.contains("[WARNING]"))
+                        .filter(it -> !it.contains("/.meta/prefixes.txt from/to central "))
+                        .toList();
+        assertEquals(List.of(), warnings, output);
+    }
+
     /// Copies the sources into a folder. A build in [#ROOT] would delete the jars of running tests.
     static Path copyCheckout(Path folder) throws IOException {
         var checkout = folder.resolve("checkout");
