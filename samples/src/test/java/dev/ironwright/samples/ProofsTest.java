@@ -39,8 +39,7 @@ class ProofsTest {
     private static final Path VARIANTS = Path.of("src/main/resources/dev/ironwright/samples");
 
     /// The seeded bugs whose code is outside the supported subset.
-    private static final List<String> UNSUPPORTED_BUGS =
-            List.of("lock:hands-it-to-all", "lock:wrong-witness");
+    private static final List<String> UNSUPPORTED_BUGS = List.of("lock:wrong-witness");
 
     /// Returns each provable sample, with its main claims.
     static Stream<Arguments> provableSamples() {
