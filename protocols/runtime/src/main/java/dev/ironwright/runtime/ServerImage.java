@@ -80,7 +80,7 @@ record ServerImage(
         var snapshot =
                 new HostSnapshot(
                         latest.timeMillis, 0, host.state(), List.of(), peerLinkStates, trailer);
-        return Snapshots.encodeAndVerify(snapshot::encode, setup);
+        return Snapshots.encodeAndVerify(snapshot, setup);
     }
 
     String property(String key) {

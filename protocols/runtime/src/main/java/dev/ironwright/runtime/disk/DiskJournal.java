@@ -386,9 +386,10 @@ public final class DiskJournal implements Journal {
         var name = JournalRecovery.dataFileName(JournalRecovery.SNAPSHOT_PREFIX, frameNumber);
         try (var output = disk.create(name + JournalRecovery.TEMPORARY_SUFFIX)) {
             output.write(FrameFile.fileHeader(incarnation));
-            var frame = ByteBuffer.allocate(FrameFile.frameBytes(state.length));
-            FrameFile.putFrame(frame, frameNumber, ByteBuffer.wrap(state));
-            output.write(frame.flip());
+            // A snapshot may fill much of the heap, so it is not copied into a frame.
+            var payload = ByteBuffer.wrap(state);
+            output.write(FrameFile.frameHeader(frameNumber, payload));
+            output.write(payload);
             output.force();
         } catch (IOException e) {
             AtomicFile.discard(disk, name + JournalRecovery.TEMPORARY_SUFFIX, e);

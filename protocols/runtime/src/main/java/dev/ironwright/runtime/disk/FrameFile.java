@@ -55,11 +55,20 @@ final class FrameFile {
     }
 
     static void putFrame(ByteBuffer target, long frameNumber, ByteBuffer payload) {
-        target.putInt(FRAME_MAGIC)
+        putFrameHeader(target, frameNumber, payload).put(payload.duplicate());
+    }
+
+    /// Returns the part of a frame that precedes its payload.
+    static ByteBuffer frameHeader(long frameNumber, ByteBuffer payload) {
+        return putFrameHeader(ByteBuffer.allocate(FRAME_HEADER_BYTES), frameNumber, payload).flip();
+    }
+
+    private static ByteBuffer putFrameHeader(
+            ByteBuffer target, long frameNumber, ByteBuffer payload) {
+        return target.putInt(FRAME_MAGIC)
                 .putInt(payload.remaining())
                 .putLong(frameNumber)
-                .putInt(checksum(frameNumber, payload))
-                .put(payload.duplicate());
+                .putInt(checksum(frameNumber, payload));
     }
 
     /// Returns the payload of the frame at an offset, or null if it is incomplete or invalid.

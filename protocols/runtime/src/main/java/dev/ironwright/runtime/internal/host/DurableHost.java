@@ -521,7 +521,7 @@ public final class DurableHost {
 
     /// Captures a snapshot, which the supplier may encode later on another thread.
     public Supplier<byte[]> captureSnapshot() {
-        return HostSnapshot.capture(this);
+        return HostSnapshot.capture(this)::encode;
     }
 
     /// Reports what the operator has made this start do.

@@ -10,6 +10,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// The contents of a server's snapshot, encoded with [ByteWriter]:
@@ -54,6 +56,13 @@ public record HostSnapshot(
                 timeMillis, sentMessageCount, state, deferredPackets, peerStates, trailer);
     }
 
+    /// Omits the deferred packets and the queued messages.
+    HostSnapshot withoutPackets() {
+        var idlePeers = peerStates.stream().map(PeerState::withoutMessages).toList();
+        return new HostSnapshot(
+                timeMillis, sentMessageCount, encodedHostState, List.of(), idlePeers, trailer);
+    }
+
     public HostSnapshot withRestoration(Restoration restoration) {
         return new HostSnapshot(
                 timeMillis,
@@ -81,9 +90,19 @@ public record HostSnapshot(
             long lastReceivedSequence,
             long lastAckedSequence,
             long firstQueuedSequence,
-            List<byte[]> queuedMessages) {}
+            List<byte[]> queuedMessages) {
 
-    static Supplier<byte[]> capture(DurableHost durableHost) {
+        private PeerState withoutMessages() {
+            return new PeerState(
+                    incarnation,
+                    lastReceivedSequence,
+                    lastAckedSequence,
+                    firstQueuedSequence,
+                    List.of());
+        }
+    }
+
+    static HostSnapshot capture(DurableHost durableHost) {
         var deferredPackets = new ArrayList<Host.Sent>(durableHost.deferredPackets.size());
         for (int i = 0; i < durableHost.deferredPackets.size(); i++) {
             var packet = durableHost.deferredPackets.get(i);
@@ -91,16 +110,15 @@ public record HostSnapshot(
         }
         var peerStates = durableHost.peers().stream().map(HostSnapshot::peerStateOf).toList();
         return new HostSnapshot(
-                        durableHost.journalBuffer().lastRecordMillis(),
-                        durableHost.sentMessageCount,
-                        durableHost.host.state(),
-                        deferredPackets,
-                        peerStates,
-                        new Trailer(
-                                durableHost.spare.indexToStore(),
-                                durableHost.time.restoration(),
-                                Optional.of(durableHost.time.clock())))
-                ::encode;
+                durableHost.journalBuffer().lastRecordMillis(),
+                durableHost.sentMessageCount,
+                durableHost.host.state(),
+                deferredPackets,
+                peerStates,
+                new Trailer(
+                        durableHost.spare.indexToStore(),
+                        durableHost.time.restoration(),
+                        Optional.of(durableHost.time.clock())));
     }
 
     private static PeerState peerStateOf(Peer peer) {
@@ -113,26 +131,31 @@ public record HostSnapshot(
     }
 
     public byte[] encode() {
-        var packets = encodePackets();
         var state = encodedHostState.get();
-        // A buffer of the exact size saves three copies of a state that may fill much of the heap.
-        int headerBytes =
-                ByteWriter.varLongLength(timeMillis)
-                        + ByteWriter.varLongLength(sentMessageCount)
-                        + ByteWriter.varLongLength(state.length);
-        return new ByteWriter(Math.addExact(headerBytes + packets.length, state.length))
-                .putVarLong(timeMillis)
-                .putVarLong(sentMessageCount)
-                .putBytes(state)
-                .putRaw(packets)
-                .finish();
+        // A buffer of the exact size saves three copies of the state and of a queued state
+        // transfer, which may fill much of the heap. A first pass measures that size.
+        var headers = new ByteWriter(1 << 10);
+        var contentBytes = new LongAdder();
+        writeTo(
+                headers,
+                state,
+                contents -> {
+                    headers.putVarLong(contents.length);
+                    contentBytes.add(contents.length);
+                });
+        var writer = new ByteWriter(Math.toIntExact(headers.size() + contentBytes.sum()));
+        writeTo(writer, state, writer::putBytes);
+        return writer.finish();
     }
 
-    private byte[] encodePackets() {
-        var writer = new ByteWriter(1 << 10);
+    /// @param contentWriter writes the state or a message
+    private void writeTo(ByteWriter writer, byte[] state, Consumer<byte[]> contentWriter) {
+        writer.putVarLong(timeMillis).putVarLong(sentMessageCount);
+        contentWriter.accept(state);
         writer.putVarLong(deferredPackets.size());
         for (var packet : deferredPackets) {
-            writer.putHostName(packet.to()).putBytes(packet.message());
+            writer.putHostName(packet.to());
+            contentWriter.accept(packet.message());
         }
         for (var peerState : peerStates) {
             writer.putLong(peerState.incarnation)
@@ -140,10 +163,9 @@ public record HostSnapshot(
                     .putVarLong(peerState.lastAckedSequence);
             writer.putVarLong(peerState.firstQueuedSequence)
                     .putVarLong(peerState.queuedMessages.size());
-            peerState.queuedMessages.forEach(writer::putBytes);
+            peerState.queuedMessages.forEach(contentWriter);
         }
         trailer.writeTo(writer);
-        return writer.finish();
     }
 
     /// Splits a snapshot into its parts without decoding the model's state.

@@ -30,14 +30,13 @@ public final class Snapshots {
     /// Captures the state, on the host's thread. If later steps could change a state machine in
     /// it, this also encodes and verifies it, so that the snapshot includes none of them.
     public static Captured captureVerified(DurableHost host) {
-        var stateEncoder = host.captureSnapshot();
+        var snapshot = HostSnapshot.capture(host);
         var state = host.host.stateRecord();
         var machines = host.machines.current();
         Captured captured =
                 () -> {
                     try {
-                        var encodedState =
-                                encodeAndVerify(stateEncoder, host.setup(), state, machines);
+                        var encodedState = encodeAndVerify(snapshot, host.setup(), state, machines);
                         host.snapshotProblem = Optional.empty();
                         return encodedState;
                     } catch (IOException e) {
@@ -73,12 +72,27 @@ public final class Snapshots {
     }
 
     /// Encodes a state and checks that the result decodes to the same state.
-    public static byte[] encodeAndVerify(Supplier<byte[]> stateEncoder, HostSetup setup)
+    public static byte[] encodeAndVerify(HostSnapshot snapshot, HostSetup setup)
             throws IOException {
-        return encodeAndVerify(stateEncoder, setup, Optional.empty(), List.of());
+        return encodeAndVerify(snapshot, setup, Optional.empty(), List.of());
     }
 
     private static byte[] encodeAndVerify(
+            HostSnapshot snapshot, HostSetup setup, Optional<Record> state, List<Machine> machines)
+            throws IOException {
+        // Packets are stored as they are, so no codec can lose them. Verifying them too would copy
+        // a queued state transfer several times.
+        Supplier<byte[]> encoder = snapshot.withoutPackets()::encode;
+        int serverCount = snapshot.peerStates().size();
+        return LargeStack.call(() -> {
+            var verified =
+                    HostSnapshot.parse(
+                            encodeVerified(encoder, setup, state, machines), serverCount);
+            return snapshot.withHostState(verified.encodedHostState()).encode();
+        });
+    }
+
+    private static byte[] encodeVerified(
             Supplier<byte[]> stateEncoder,
             HostSetup setup,
             Optional<Record> state,
@@ -88,22 +102,36 @@ public final class Snapshots {
             var encodedState = LargeStack.call(stateEncoder::get);
             var restoredHost = new DurableHost(setup);
             restoredHost.journalReplayer().snapshot(encodedState);
-            var reencodedState = LargeStack.call(restoredHost.captureSnapshot()::get);
-            var copies = restoredHost.machines.current();
-            boolean isSameEncoding = Arrays.equals(encodedState, reencodedState);
+            // A second encoding needs two more copies of the state. It is only needed for the
+            // parts that the comparison of fields does not cover.
+            if (state.isEmpty() || !machines.isEmpty()) {
+                verifyEncoding(encodedState, restoredHost, machines);
+            }
             var _ =
                     LargeStack.call(() -> {
-                        verifyCopies(machines, copies, isSameEncoding);
                         verifyState(state, restoredHost.host.stateRecord());
                         return true;
                     });
-            if (ReplayDigests.unorderedHash(encodedState)
-                    != ReplayDigests.unorderedHash(reencodedState)) {
-                throw new IOException("the restored state differs. Check save() and restore().");
-            }
             return encodedState;
         } catch (IOException e) {
             throw new IOException("the snapshot cannot be read back: " + e.getMessage(), e);
+        }
+    }
+
+    private static void verifyEncoding(
+            byte[] encodedState, DurableHost restoredHost, List<Machine> machines)
+            throws IOException {
+        var reencodedState = LargeStack.call(restoredHost.captureSnapshot()::get);
+        var copies = restoredHost.machines.current();
+        boolean isSameEncoding = Arrays.equals(encodedState, reencodedState);
+        var _ =
+                LargeStack.call(() -> {
+                    verifyCopies(machines, copies, isSameEncoding);
+                    return true;
+                });
+        if (ReplayDigests.unorderedHash(encodedState)
+                != ReplayDigests.unorderedHash(reencodedState)) {
+            throw new IOException("the restored state differs. Check save() and restore().");
         }
     }
 
