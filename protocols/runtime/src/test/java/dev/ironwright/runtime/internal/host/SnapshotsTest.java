@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
 
 /// Tests the snapshot of a host that has queued a state transfer.
 class SnapshotsTest {
@@ -27,13 +28,10 @@ class SnapshotsTest {
 
     @BeforeEach
     void queuePackets() {
-        var code = new EchoCode();
-        var role = code.serverRoles().getFirst();
-        var servers = List.of(new HostName(role, 0), new HostName(role, 1));
-        host = new DurableHost(new HostSetup(code, servers.getFirst(), servers, code.parameters()));
+        host = new DurableHost(setup(2));
         Seeds.random(1).nextBytes(transfer);
         host.peers().getLast().outbox.add(transfer);
-        host.deferredPackets.add(servers.getLast(), deferred, 0);
+        host.deferredPackets.add(host.setup().hosts().getLast(), deferred, 0);
     }
 
     @Test
@@ -48,6 +46,21 @@ class SnapshotsTest {
         assertArrayEquals(deferred, snapshot.deferredPackets().getFirst().message());
     }
 
+    /// The verification omits the packets, so this test restores them and encodes them again.
+    @Test
+    void snapshotWithRandomPacketsIsRestoredWhole() throws IOException {
+        for (int seed = 0; seed < 100; seed++) {
+            var original = hostWithPackets(Seeds.random(seed));
+
+            var bytes = Snapshots.captureVerified(original).encode();
+
+            assertArrayEquals(original.captureSnapshot().get(), bytes, "seed " + seed);
+            var restored = new DurableHost(original.setup());
+            restored.journalReplayer().snapshot(bytes);
+            assertArrayEquals(bytes, restored.captureSnapshot().get(), "seed " + seed);
+        }
+    }
+
     @Test
     void queuedMessageIsCopiedOnce() throws IOException {
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -57,5 +70,29 @@ class SnapshotsTest {
 
         long allocated = threads.getCurrentThreadAllocatedBytes() - start;
         assertTrue(allocated < 2L * transfer.length, allocated + " bytes");
+    }
+
+    private static HostSetup setup(int serverCount) {
+        var code = new EchoCode();
+        var role = code.serverRoles().getFirst();
+        var servers = IntStream.range(0, serverCount).mapToObj(i -> new HostName(role, i)).toList();
+        return new HostSetup(code, servers.getFirst(), servers, code.parameters());
+    }
+
+    private static DurableHost hostWithPackets(Random random) {
+        var setup = setup(random.nextInt(2, 6));
+        var result = new DurableHost(setup);
+        for (int count = random.nextInt(1, 20); count > 0; count--) {
+            int peer = random.nextInt(1, setup.hosts().size());
+            // The lengths have one to three bytes in the encoding.
+            var message = new byte[random.nextInt(1 << random.nextInt(17))];
+            random.nextBytes(message);
+            if (random.nextBoolean()) {
+                result.peers().get(peer).outbox.add(message);
+            } else {
+                result.deferredPackets.add(setup.hosts().get(peer), message, 0);
+            }
+        }
+        return result;
     }
 }
