@@ -7,7 +7,7 @@
 
   <groupId>dev.ironwright</groupId>
   <artifactId>ironwright</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
 
   <name>Ironwright</name>

@@ -8,7 +8,7 @@ import java.util.jar.Manifest;
 public final class Version {
 
     /// The version of the program, its packages and its Maven artifacts.
-    public static final String NUMBER = "0.5.0";
+    public static final String NUMBER = "0.6.0";
 
     private Version() {}
 

@@ -20,7 +20,7 @@ public final class Server {
 
     /// The release of Ironwright to which this copy of the runtime belongs.
     /// For internal use; this member is not public API.
-    public static final String RELEASE = "0.5.0";
+    public static final String RELEASE = "0.6.0";
 
     /// The exit status if the command line, configuration, address or data directory is
     /// unusable.

@@ -48,7 +48,7 @@ public final class CourseCommand implements Command {
                         "course copy teaching",
                         "course pack course/lock",
                         "course pack course/lock --to lock.zip --force",
-                        "course pack course/lock --program ironwright-0.5.0-linux-amd64.tar.gz"),
+                        "course pack course/lock --program ironwright-0.6.0-linux-amd64.tar.gz"),
                 OptionSpecs.positionalParameter(
                         0,
                         "1",
