@@ -59,6 +59,8 @@ runs:
       shell: bash
       env:
         IRONWRIGHT_JAVA_HOME: ${{ steps.prepare.outputs.java || steps.java.outputs.path }}
+        # A start-up cache would be ready only after the job.
+        IRONWRIGHT_START_CACHE: 'off'
         PROTOCOLS: ${{ inputs.protocols }}
         OPTIONS: ${{ inputs.options }}
         FORMAT: ${{ inputs.format }}

@@ -6,12 +6,15 @@ setlocal EnableExtensions DisableDelayedExpansion
 set "root=%~dp0"
 set "app=%root%launcher\target\ironwright"
 set "settings=%root%.mvn"
+set "trainingmodel=%root%samples\src\main\java\dev\ironwright\samples\twophasecommit"
 set "installed="
+set "editing="
 set "jdk="
 if not exist "%root%..\app\ironwright.jar" goto find
 set "installed=-Dironwright.command=ironwright"
 set "app=%root%..\app"
 set "settings=%root%..\options"
+set "trainingmodel=%root%..\app\training"
 if exist "%root%..\runtime\bin\java.exe" set "jdk=%root%..\runtime"
 
 :find
@@ -21,15 +24,21 @@ set "java=%jdk%\bin\java.exe"
 
 if defined installed goto built
 
-rem Prefer the compiled build program, which starts faster than its source.
-set "classes=%root%launcher\target\start\classes"
-set build="%root%launcher\src\main\java\dev\ironwright\launcher\build\Build.java"
-if exist "%classes%\dev\ironwright\launcher\build\Build.class" set build=-cp "%classes%" dev.ironwright.launcher.build.Build
-"%java%" %build% "%root%."
-if errorlevel 1 exit /b %ERRORLEVEL%
-if not "%~1"=="package" goto built
-"%java%" "%root%launcher\src\main\java\dev\ironwright\launcher\build\Packages.java" "%root%." %2 %3 %4 %5 %6 %7 %8 %9
+set "build=%root%launcher\src\main\java\dev\ironwright\launcher\build"
+if not "%~1"=="package" goto rebuild
+call :stoptraining
+"%java%" "%build%\Packages.java" "%root%." %2 %3 %4 %5 %6 %7 %8 %9
 exit /b %ERRORLEVEL%
+
+:rebuild
+rem The compiled build program starts faster than its source, but it cannot replace its own jar.
+"%java%" -cp "%app%\ironwright.jar" dev.ironwright.launcher.build.Build "%root%." --check <nul >nul 2>&1
+if not errorlevel 1 goto built
+rem The next edit would make a new start-up cache useless, so only a first build is followed by a training.
+if exist "%app%\stamp" set "editing=yes"
+call :stoptraining
+"%java%" -XX:TieredStopAtLevel=1 "%build%\Build.java" "%root%."
+if errorlevel 1 exit /b %ERRORLEVEL%
 
 :built
 rem The JVM rejects two collectors, so the user's choice wins. The search enforces --memory itself.
@@ -45,11 +54,11 @@ set options=--module-path "%app%\javafx" --add-modules javafx.controls --enable-
 set "cachename=window.aot"
 
 :cache
-set "cache=%app%\%cachename%"
-set "untrained="
-if defined installed call :findcache
+set "cache="
+call :findcache
 rem The JVM rejects a start-up cache together with other class data sharing options.
 for %%o in (%JDK_JAVA_OPTIONS% %JAVA_TOOL_OPTIONS% %IRONWRIGHT_JAVA_OPTS%) do for %%s in (-Xshare:off -Xshare:on -Xshare:auto -XX:SharedArchiveFile -XX:AOTCache -XX:AOTCacheOutput -XX:AOTMode) do if "%%~o"=="%%s" set "cache="
+if defined cache if exist "%cache%.notice" type "%cache%.notice" >&2 & del "%cache%.notice"
 if exist "%cache%" set options=%options% "-XX:AOTCache=%cache%" -XX:AOTMode=auto
 
 rem Ironwright writes UTF-8; the console's code page is restored afterwards.
@@ -59,10 +68,10 @@ chcp 65001 <nul >nul 2>&1
 "%java%" "@%settings%\java.options" %options% %installed% %IRONWRIGHT_JAVA_OPTS% -jar "%app%\ironwright.jar" %*
 set "code=%ERRORLEVEL%"
 chcp %page% <nul >nul 2>&1
-if defined untrained call :train
+if defined cache if not defined editing if not exist "%cache%" call :train
 exit /b %code%
 
-rem A package's start-up cache is kept per user, in a folder that mirrors the installation's path.
+rem A start-up cache is kept per user, in a folder that mirrors the installation's path.
 :findcache
 if "%IRONWRIGHT_START_CACHE%"=="off" exit /b
 if not defined LOCALAPPDATA exit /b
@@ -70,11 +79,14 @@ if not exist "%app%\build-id" exit /b
 set /p buildid=<"%app%\build-id"
 for %%j in ("%java%") do set "javasize=%%~zj"
 set "cache=%LOCALAPPDATA%\ironwright\start\%root::=%%buildid%-%javasize%\%cachename%"
-for %%c in ("%cache%") do if not exist "%%~dpc" set "untrained=%%~dpc"
 exit /b
 
-rem Only one process can create the folder. It starts the training, which inherits no handles.
+rem A training keeps the jars open, and ends when this file disappears.
+:stoptraining
+del "%app%\build-id" >nul 2>&1
+exit /b
+
+rem The training inherits no handles.
 :train
-mkdir "%untrained%" >nul 2>&1 || exit /b
 start "" /b powershell -NoProfile -NonInteractive -ExecutionPolicy Bypass -File "%settings%\train-cache.ps1" <nul >nul 2>&1
 exit /b

@@ -22,7 +22,6 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
-    <assembly>${project.basedir}/target/ironwright</assembly>
     <integration.jvm>${optimizing.jvm}</integration.jvm>
   </properties>
 
@@ -104,12 +103,8 @@
 
   <build>
     <plugins>
-      <!-- What ./ironwright starts: target/ironwright/lib, javafx and maven. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <outputDirectory>${assembly}/lib</outputDirectory>
-        </configuration>
         <executions>
           <!-- Test helpers for the system tests. -->
           <execution>
@@ -124,49 +119,69 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>libraries</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${assembly}/lib</outputDirectory>
-              <includeScope>runtime</includeScope>
-              <excludeGroupIds>org.openjfx</excludeGroupIds>
-              </configuration>
-          </execution>
-          <!-- For the projects that `new` creates; the other libraries are in lib. -->
-          <execution>
-            <id>junit</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${assembly}/maven</outputDirectory>
-              <includeArtifactIds>ironwright-junit</includeArtifactIds>
-            </configuration>
-          </execution>
-          <execution>
-            <id>javafx</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${assembly}/javafx</outputDirectory>
-              <includeScope>runtime</includeScope>
-              <includeGroupIds>org.openjfx</includeGroupIds>
-              <!-- The jars without a classifier are empty. -->
-              <includeClassifiers>linux,linux-aarch64,mac,mac-aarch64,win</includeClassifiers>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- What ./ironwright starts. Only that script writes it, because it must know the sources of each jar. -->
+      <id>assembly</id>
+      <properties>
+        <assembly>${project.basedir}/target/ironwright</assembly>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-jar-plugin</artifactId>
+            <configuration>
+              <outputDirectory>${assembly}/lib</outputDirectory>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>libraries</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>copy-dependencies</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${assembly}/lib</outputDirectory>
+                  <includeScope>runtime</includeScope>
+                  <excludeGroupIds>org.openjfx</excludeGroupIds>
+                </configuration>
+              </execution>
+              <!-- For the projects that `new` creates; the other libraries are in lib. -->
+              <execution>
+                <id>junit</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>copy-dependencies</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${assembly}/maven</outputDirectory>
+                  <includeArtifactIds>ironwright-junit</includeArtifactIds>
+                </configuration>
+              </execution>
+              <execution>
+                <id>javafx</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>copy-dependencies</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${assembly}/javafx</outputDirectory>
+                  <includeScope>runtime</includeScope>
+                  <includeGroupIds>org.openjfx</includeGroupIds>
+                  <!-- The jars without a classifier are empty. -->
+                  <includeClassifiers>linux,linux-aarch64,mac,mac-aarch64,win</includeClassifiers>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

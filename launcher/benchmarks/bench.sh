@@ -26,6 +26,10 @@ here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../.." && pwd)
 . "$root/.mvn/find-jdk.sh"
 
+# Every measured command has the start-up cache, and no training runs beside it.
+export IRONWRIGHT_START_CACHE=wait
+prepare() { "$root/ironwright" list >/dev/null; }
+
 usage() { sed -n '2,/^[^#]/s/^# \{0,1\}//p' "$0"; }
 
 only='' ports='' repeat=3 write='' tuples='' large='' growth='' tlc='' servers='' against='' reconfigure='' stores='' spark='' caches='' lock='' editor=''
@@ -47,9 +51,9 @@ while [ $# -gt 0 ]; do
   --editor) editor=yes ;;
   --caches) caches=yes && shift && break ;;
   --lock) lock=yes && shift && break ;;
-  --bugs) shift && exec "$here/deep-bugs.sh" "$@" ;;
-  --stalls) exec "$here/deep-bugs.sh" "${2-}" "$here/stalls.txt" ;;
-  --lemmas) shift && exec "$here/lemmas.sh" "$@" ;;
+  --bugs) shift && prepare && exec "$here/deep-bugs.sh" "$@" ;;
+  --stalls) prepare && exec "$here/deep-bugs.sh" "${2-}" "$here/stalls.txt" ;;
+  --lemmas) shift && prepare && exec "$here/lemmas.sh" "$@" ;;
   --large) large=$2 && shift ;;
   -h | --help) usage && exit 0 ;;
   *) usage >&2 && exit 151 ;;
@@ -89,7 +93,7 @@ if [ -n "$against" ]; then
   fi
   baseline=$(cd "$baseline" && pwd)
   [ -f "$baseline/$jar" ] || { say "$baseline is not built. Run its ./ironwright first."; exit 2; }
-  "$root/ironwright" list >/dev/null
+  prepare
   "$JAVA_HOME/bin/javac" -proc:none -d "$work/classes" -cp "$baseline/$jar" -sourcepath "$here/src/main/java" \
     "$here/src/main/java/dev/ironwright/benchmarks/servers/BuildComparison.java"
   "$JAVA_HOME/bin/java" -cp "$work/classes" dev.ironwright.benchmarks.servers.BuildComparison "$work" "$baseline/$jar" "$root/$jar"
@@ -100,7 +104,7 @@ if [ -n "$against" ]; then
 fi
 
 if [ -n "$editor" ]; then
-  "$root/ironwright" list >/dev/null
+  prepare
   app=$root/launcher/target/ironwright
   {
     XDG_CACHE_HOME=$work/cache "$JAVA_HOME/bin/java" "@$root/.mvn/java.options" "@$root/.mvn/collector.options" -Xms256m \
@@ -204,7 +208,7 @@ if [ -n "$caches" ]; then
 fi
 
 if [ -n "$lock" ]; then
-  "$root/ironwright" list >/dev/null
+  prepare
   [ $# -gt 0 ] || set -- 'lock-ring --set hosts=3 --set epochs=6 --set locks=5 --set reach=1' \
     'iron-rsl:large --max-states 1000000' 'iron-kv:large --max-states 1500000' \
     'ring-buffer --set writers=3 --set readers=3 --set size=5 --set numbers=120' raft
@@ -233,7 +237,7 @@ if [ -n "$lock" ]; then
 fi
 
 if [ -n "$growth" ]; then
-  "$root/ironwright" list >/dev/null
+  prepare
   {
     "$here/growth.sh" "$growth" "$here/growth.svg"
     echo
@@ -353,7 +357,7 @@ reads() { # words, threads
 
 ratio() { awk -v a="$1" -v b="$2" 'BEGIN {printf "%.2f ×", a / b}'; }
 
-"$root/ironwright" list >/dev/null # builds what is missing
+prepare
 
 if [ -n "$ports" ]; then
   [ -n "$tlc" ] || { say "--ports needs TLC. Add --tlc tla2tools.jar." && exit 151; }

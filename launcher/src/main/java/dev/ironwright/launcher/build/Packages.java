@@ -1,5 +1,7 @@
 package dev.ironwright.launcher.build;
 
+import static dev.ironwright.launcher.build.Build.deleteRecursively;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileSystems;
@@ -9,16 +11,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.regex.Pattern;
 
-/// Creates installable packages from a finished build. The start
+/// Builds Ironwright and creates installable packages. The start
 /// script runs this file as source. It requires the JDK, `tar` and, for a `.deb`, `dpkg-deb`.
 ///
 /// - `ironwright-VERSION-SYSTEM-no-runtime.zip` requires an installed JDK 25. It is specific to
@@ -34,6 +34,9 @@ public final class Packages {
 
     private static final String SPARK_JAR_PATH =
             "explorer/cluster/target/spark/ironwright/ironwright-cluster.jar";
+
+    private static final String TRAINING_MODEL_FOLDER =
+            "samples/src/main/java/dev/ironwright/samples/twophasecommit";
 
     private static final boolean IS_WINDOWS = System.getProperty("os.name").startsWith("Windows");
 
@@ -53,7 +56,6 @@ public final class Packages {
             """
                     .formatted(PackageTarget.allNames());
 
-    private final Build build;
     private final Path checkoutRoot;
     private final Path packagingSourceFolder;
     private final Path buildOutputFolder;
@@ -63,7 +65,6 @@ public final class Packages {
 
     private Packages(Path checkoutRoot) throws IOException {
         this.checkoutRoot = checkoutRoot;
-        build = new Build(checkoutRoot, System.err);
         packagingSourceFolder = checkoutRoot.resolve("launcher/src/package");
         buildOutputFolder = checkoutRoot.resolve("launcher/target/ironwright");
         packagesFolder = checkoutRoot.resolve("launcher/target/packages");
@@ -111,7 +112,10 @@ public final class Packages {
 
     /// @param targets the other platforms, or none for all packages of this one
     private void buildFor(Set<PackageTarget> targets) throws IOException, InterruptedException {
-        exitUnless(build.buildModule("-Pstart,cluster", "launcher/spark"));
+        int buildStatus = new Build(checkoutRoot, System.err, true).run();
+        if (buildStatus != 0) {
+            System.exit(buildStatus);
+        }
         deleteRecursively(stagingFolder);
         stageFiles();
         if (targets.isEmpty()) {
@@ -124,23 +128,16 @@ public final class Packages {
         deleteRecursively(stagingFolder);
     }
 
-    /// Maven's errors are already printed.
-    private static void exitUnless(boolean hasMavenSucceeded) {
-        if (!hasMavenSucceeded) {
-            System.exit(1);
-        }
-    }
-
     /// Replaces the staged jars of JavaFX with those of another platform.
     private void stageJavaFx(PackageTarget target) throws IOException, InterruptedException {
         deleteRecursively(stagingFolder.resolve("app/javafx"));
-        exitUnless(
-                build.runMaven(
-                        "Fetching JavaFX for %s on %s"
-                                .formatted(target.osName, target.architecture),
-                        "-N",
-                        "dependency:copy@packaged-javafx",
-                        "-Dpackaged.javafx=" + target.javaFxClassifier));
+        var activity = "Fetching JavaFX for %s on %s".formatted(target.osName, target.architecture);
+        var classifier = "-Dpackaged.javafx=" + target.javaFxClassifier;
+        var maven = new Maven(checkoutRoot, System.err);
+        if (!maven.run(activity, "-N", "dependency:copy@packaged-javafx", classifier)) {
+            // Maven's errors are already printed.
+            System.exit(1);
+        }
     }
 
     private void zipWithoutRuntime(String osName, String architecture) throws IOException {
@@ -180,7 +177,7 @@ public final class Packages {
         copyRecursively(
                 checkoutRoot.resolve("ironwright.cmd"),
                 stagingFolder.resolve("bin/ironwright.cmd"));
-        for (var entryName : List.of("ironwright.jar", "lib", "javafx", "maven")) {
+        for (var entryName : List.of("ironwright.jar", "lib", "javafx", "maven", "build-id")) {
             copyRecursively(
                     buildOutputFolder.resolve(entryName),
                     stagingFolder.resolve("app").resolve(entryName));
@@ -192,6 +189,9 @@ public final class Packages {
         for (var optionFileName :
                 List.of(
                         "start.sh",
+                        "find-cache.sh",
+                        "train-cache.sh",
+                        "train-cache.ps1",
                         "find-jdk.sh",
                         "find-jdk.cmd",
                         "find-locale.sh",
@@ -201,7 +201,9 @@ public final class Packages {
                     checkoutRoot.resolve(".mvn").resolve(optionFileName),
                     stagingFolder.resolve("options").resolve(optionFileName));
         }
-        stageCacheTraining();
+        // A start-up cache fits only one folder, so it is trained after the installation.
+        copyRecursively(
+                checkoutRoot.resolve(TRAINING_MODEL_FOLDER), stagingFolder.resolve("app/training"));
         // The documentation may link to the licence files, and thus include them already.
         var documentFiles = new LinkedHashSet<>(List.of(Path.of("LICENSE"), Path.of("NOTICE")));
         documentFiles.addAll(Documentation.documentationFiles(checkoutRoot));
@@ -212,21 +214,6 @@ public final class Packages {
         saveCommandOutput("share/bash-completion/completions/ironwright", "completion", "bash");
         saveCommandOutput("share/zsh/vendor-completions/_ironwright", "completion", "zsh");
         saveCommandOutput("share/fish/vendor_completions.d/ironwright.fish", "completion", "fish");
-    }
-
-    /// Adds to the package the scripts and sample model that create the JVM's ahead-of-time
-    /// caches after installation. The caches themselves cannot be shipped, because each is
-    /// valid only for one build in one folder.
-    private void stageCacheTraining() throws IOException {
-        for (var script : List.of("find-cache.sh", "train-cache.sh", "train-cache.ps1")) {
-            copyRecursively(
-                    packagingSourceFolder.resolve(script),
-                    stagingFolder.resolve("options").resolve(script));
-        }
-        copyRecursively(
-                checkoutRoot.resolve(Build.TRAINING_MODEL_FOLDER),
-                stagingFolder.resolve("app/training"));
-        Files.writeString(stagingFolder.resolve("app/build-id"), UUID.randomUUID().toString());
     }
 
     /// Runs the packaged program with the given arguments, and saves its output as a file of
@@ -343,16 +330,6 @@ public final class Packages {
                         file,
                         destination.resolve(source.relativize(file).toString()),
                         StandardCopyOption.COPY_ATTRIBUTES);
-            }
-        }
-    }
-
-    private static void deleteRecursively(Path folder) throws IOException {
-        if (Files.exists(folder)) {
-            try (var files = Files.walk(folder)) {
-                for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
             }
         }
     }

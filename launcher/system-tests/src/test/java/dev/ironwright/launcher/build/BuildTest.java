@@ -2,6 +2,7 @@ package dev.ironwright.launcher.build;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 
 /// Tests the automatic rebuild in a checkout with a fake Maven.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "its Maven is a shell script")
@@ -30,7 +32,8 @@ class BuildTest {
             mkdir -p launcher/target/ironwright/lib
             : >launcher/target/ironwright/lib/some.jar
             echo '[INFO] Building Ironwright protocols 1.0'
-            echo run >>runs
+            echo "$*" >>runs
+            [ ! -e during ] || { . ./during; rm during; }
             """;
 
     @TempDir Path root;
@@ -48,13 +51,83 @@ class BuildTest {
     @Test
     void buildScriptRerunsMavenOnlyAfterASourceFileChanges() throws Exception {
         assertEquals(0, build());
-        assertEquals("Building Ironwright … protocols\n", output());
+        assertTrue(output().startsWith("The first start downloads the libraries"), output());
+        assertTrue(output().endsWith("\nBuilding Ironwright … protocols\n"), output());
+        date("launcher/src/main/Source.java", Duration.ofSeconds(1));
+        write("launcher/src/main/java/.Source.java.swp", "an editor's file");
         assertEquals(0, build());
         assertEquals(1, runs());
         assertTrue(Files.exists(root.resolve("launcher/target/ironwright/ironwright.jar")));
-        date("launcher/src/main/Source.java", Duration.ofSeconds(0));
+        output.reset();
+        write("launcher/src/main/Source.java", "changed");
         assertEquals(0, build());
         assertEquals(2, runs());
+        assertEquals("Building Ironwright … protocols\n", output());
+    }
+
+    @Test
+    void editThatKeepsTheSizeAndTimeDiscardsMavensClassesAndTheStartUpCaches() throws Exception {
+        write("protocols/loader/pom.xml", "one");
+        assertEquals(0, build());
+        var buildId = root.resolve("launcher/target/ironwright/build-id");
+        var firstId = Files.readString(buildId);
+        var affected = List.of("protocols/loader", "samples", "launcher/spark");
+        for (var module : affected) {
+            write(module + "/target/start/Old.class", "");
+        }
+        write("explorer/target/start/Kept.class", "");
+        var time = Files.getLastModifiedTime(root.resolve("protocols/loader/pom.xml"));
+        write("protocols/loader/pom.xml", "two");
+        Files.setLastModifiedTime(root.resolve("protocols/loader/pom.xml"), time);
+
+        assertEquals(0, build());
+        assertEquals(2, runs());
+        for (var module : affected) {
+            assertFalse(Files.exists(root.resolve(module + "/target/start")), module);
+        }
+        assertTrue(Files.exists(root.resolve("explorer/target/start/Kept.class")));
+        assertNotEquals(firstId, Files.readString(buildId));
+    }
+
+    @Test
+    void fileThatWasEditedDuringTheBuildIsBuiltAgainEvenIfRestored() throws Exception {
+        write("during", "echo changed >launcher/src/main/Source.java");
+        assertEquals(0, build());
+        write("launcher/src/main/Source.java", "");
+        assertEquals(0, build());
+        assertEquals(2, runs());
+    }
+
+    @Test
+    void failedBuildIsRepeatedEvenIfTheEditIsUndone() throws Exception {
+        assertEquals(0, build());
+        write("launcher/src/main/Source.java", "wrong");
+        write("during", "rm during; mkdir launcher/target/start; exit 1");
+        assertEquals(1, build());
+        write("launcher/src/main/Source.java", "");
+        assertEquals(0, build());
+        assertEquals(3, runs());
+        assertFalse(Files.exists(root.resolve("launcher/target/start")));
+    }
+
+    @Test
+    void quickCheckNoticesAFileThatBecameOlder() throws Exception {
+        var build = new Build(root, System.err, false);
+        assertFalse(build.seemsCurrent());
+        assertEquals(0, build());
+        assertTrue(build.seemsCurrent());
+        date("launcher/src/main/Source.java", Duration.ofDays(-1));
+        assertFalse(build.seemsCurrent());
+    }
+
+    @Test
+    void buildOfAPackageAlsoServesLaterCommands() throws Exception {
+        var err = new PrintStream(output, true, StandardCharsets.UTF_8);
+        assertEquals(0, new Build(root, err, true).run());
+        assertEquals(0, build());
+        assertEquals(
+                List.of("-B -ntp -Pstart,assembly,cluster -pl launcher/spark -am package"),
+                Files.readAllLines(root.resolve("runs")));
     }
 
     @Test
@@ -69,7 +142,6 @@ class BuildTest {
     void usersProjectInTheCheckoutTriggersNoBuild() throws Exception {
         assertEquals(0, build());
         write("failover/pom.xml", "");
-        date("failover/pom.xml", Duration.ofSeconds(0));
         assertEquals(0, build());
         assertEquals(1, runs());
     }
@@ -100,7 +172,7 @@ class BuildTest {
     }
 
     private int build() throws InterruptedException {
-        return new Build(root, new PrintStream(output, true, StandardCharsets.UTF_8)).run();
+        return new Build(root, new PrintStream(output, true, StandardCharsets.UTF_8), false).run();
     }
 
     private String output() {

@@ -47,6 +47,9 @@ class PackagesTest {
 
     @TempDir static Path buildFolder;
 
+    private static final String HEADLESS_WINDOW =
+            "-Dglass.platform=Headless -Dprism.order=sw -Dironwright.closes=true";
+
     private static Path checkout;
     private static Path packages;
     private static Path otherPackages;
@@ -95,7 +98,12 @@ class PackagesTest {
                 .anyMatch(it -> it.info().commandLine().orElse("").contains(startScript + " "))) {
             Thread.sleep(200);
         }
+        environment.put("IRONWRIGHT_START_CACHE", "wait");
+        environment.put("IRONWRIGHT_JAVA_OPTS", HEADLESS_WINDOW);
+        environment.put("XDG_CONFIG_HOME", folder.toString());
+        run(folder, environment, startScript.toString(), "window");
         assertTrue(fileNames(folder.resolve("ironwright/start")).contains("window.aot"));
+        environment.put("IRONWRIGHT_START_CACHE", "");
         environment.put("IRONWRIGHT_JAVA_OPTS", "-Xlog:class+load:stderr");
         var output = check(startScript, environment);
         assertTrue(output.contains("dev.ironwright.launcher.Main source: shared objects file"));

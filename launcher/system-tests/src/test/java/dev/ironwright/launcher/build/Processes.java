@@ -46,7 +46,7 @@ final class Processes {
         assertEquals(List.of(), warnings, output);
     }
 
-    /// Copies the sources into a folder. A build in [#ROOT] would delete the jars of running tests.
+    /// Copies the sources into a folder. A build in [#ROOT] would replace the developer's own.
     static Path copyCheckout(Path folder) throws IOException {
         var checkout = folder.resolve("checkout");
         copy(ROOT, checkout);

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,8 @@ class StartScriptTest {
             printf '%s\\n' "$@"
             """;
 
+    private static final String STAMP = "launcher/target/ironwright/stamp";
+
     @TempDir Path folder;
     private Path root;
 
@@ -39,13 +42,41 @@ class StartScriptTest {
     void checkOut() throws IOException {
         root = folder.resolve("Ärger mit Leerzeichen");
         for (var file :
-                List.of("ironwright", ".mvn/find-jdk.sh", ".mvn/find-locale.sh", ".mvn/start.sh")) {
+                List.of(
+                        "ironwright",
+                        ".mvn/find-jdk.sh",
+                        ".mvn/find-locale.sh",
+                        ".mvn/find-cache.sh",
+                        ".mvn/start.sh")) {
             write(file, Files.readString(Processes.ROOT.resolve(file)));
         }
         write("jdk/release", "JAVA_VERSION=\"25.0.1\"\n");
         write("jdk/bin/java", JAVA);
         write("jdk/bin/javac", "");
-        write("launcher/target/ironwright/stamp", "");
+        write("pom.xml", "");
+        write("docs/README.md", "");
+        write("samples/tutorial/Failover.java", "");
+        write("explorer/src/main/Source.java", "");
+        write(STAMP, "");
+    }
+
+    @Test
+    void sourceThatIsReplacedByAnOlderCopyStartsTheBuild() throws Exception {
+        assertFalse(String.join(" ", start(Map.of(), "list")).contains("Build.java"));
+        var source = root.resolve("explorer/src/main/Source.java");
+        var buildTime = Files.getLastModifiedTime(root.resolve(STAMP));
+        // The file system's clock advances in ticks.
+        do {
+            Files.setLastModifiedTime(source, FileTime.fromMillis(0));
+        } while (buildTime.compareTo((FileTime) Files.getAttribute(source, "unix:ctime")) >= 0);
+        assertTrue(String.join(" ", start(Map.of(), "list")).contains("Build.java"));
+    }
+
+    @Test
+    void packageStartsNoBuildBeforeItsOwn() throws Exception {
+        Files.delete(root.resolve(STAMP));
+        var arguments = start(Map.of(), "package");
+        assertTrue(arguments.get(1).endsWith("Packages.java"), arguments::toString);
     }
 
     @ParameterizedTest
