@@ -37,6 +37,11 @@ public final class ReadTracker {
         return instrumentingLoader.instrumentedCopyOf(type);
     }
 
+    /// Returns the type that the copies of a type's values have. A library's type is its own.
+    public Class<?> typeOfCopies(Class<?> type) {
+        return instrumentingLoader.isInstrumented(type) ? instrumentedCopyOf(type) : type;
+    }
+
     /// Converts a value for use by instrumented code, without tracking its reads.
     public Object untrackedCopy(Object value) {
         return untrackedCopies.computeIfAbsent(value, valueCopier::copy);

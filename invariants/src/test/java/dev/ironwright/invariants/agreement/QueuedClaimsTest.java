@@ -14,6 +14,7 @@ import dev.ironwright.protocols.Default;
 import dev.ironwright.protocols.Eventually;
 import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Message;
@@ -133,6 +134,47 @@ class QueuedClaimsTest {
         }
     }
 
+    /// One note stays in flight while the writers count, so only their states show the violation.
+    static final class Counting implements Protocol<Bounds> {
+        @Override
+        public Setup setup(Bounds bounds) {
+            return new Notes().setup(bounds);
+        }
+
+        record Count() implements HostAction<Writer> {
+            @Override
+            public Outcome<Writer> step(Writer self, Local at) {
+                if (self.sent == 3) return skip("is done");
+                var move = to(new Writer(self.sent + 1));
+                return self.sent == 0 ? move.send(at.host(Reader.class), new Note(0)) : move;
+            }
+        }
+
+        record SomeWriterIsBusy(Queued<Note> a, Hosts<Writer> writers) implements Invariant {
+            @Override
+            public boolean holds() {
+                return writers.states().anyMatch(it -> it.sent < 3);
+            }
+        }
+
+        record NoMessageIsLeft(Queued<Message> a, Hosts<Writer> writers) implements Invariant {
+            @Override
+            public boolean holds() {
+                return writers.states().anyMatch(it -> it.sent < 3);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SomeWriterIsBusy", "NoMessageIsLeft"})
+    void cacheDistinguishesStatesWithTheSamePackets(String claim) {
+        var instance =
+                Model.of(Counting.class)
+                        .within(Map.of(), Optional.empty())
+                        .claiming(List.of(claim));
+        assertEquals("violated", Agreement.inEveryMode(instance, Plan.DEFAULT).verdict());
+    }
+
     private static Instance notesOver(Network network) {
         return Model.of(Notes.class).within(Map.of(), Optional.of(network));
     }
@@ -148,7 +190,7 @@ class QueuedClaimsTest {
     })
     void checkerMatchesTheReference(Network network, String claim, String verdict) {
         var instance = notesOver(network).claiming(List.of(claim));
-        assertEquals(verdict, Agreement.on(instance, Plan.DEFAULT).verdict());
+        assertEquals(verdict, Agreement.inEveryMode(instance, Plan.DEFAULT).verdict());
         var reduced =
                 Plan.DEFAULT
                         .withWorkers(1)

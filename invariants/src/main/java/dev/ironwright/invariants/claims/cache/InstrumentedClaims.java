@@ -7,6 +7,7 @@ import dev.ironwright.invariants.reading.ReadTracker;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.history.Linearizable;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Component;
 
 import java.util.HashMap;
 import java.util.List;
@@ -55,9 +56,35 @@ final class InstrumentedClaims {
                 readTracker.instrumentedCopyOf(claimType.record()).asSubclass(Claim.class);
         var quantifierDomains =
                 evaluator.domains().stream().<List<?>>map(readTracker::untrackedCopies).toList();
+        var components = claimType.components().stream().map(this::forInstrumentedCopy).toList();
         return new ClaimEvaluator(
                 transitionTables,
-                new ClaimType(instrumentedClass, claimType.components(), claimType.witness()),
+                new ClaimType(instrumentedClass, components, claimType.witness()),
                 quantifierDomains);
+    }
+
+    /// The switch is exhaustive, because a copy that ranges over no tuple reads no field, and the
+    /// cache would then take all states for the same.
+    private Component forInstrumentedCopy(Component component) {
+        return switch (component) {
+            // The evaluator selects these packets by their class, and gets copied messages.
+            case Component.QueuedPackets(var message) ->
+                    new Component.QueuedPackets(readTracker.typeOfCopies(message));
+            // The values of these are selected before they are copied.
+            case Component.Hosts _,
+                    Component.Packets _,
+                    Component.AllHosts _,
+                    Component.AllPackets _,
+                    Component.AllCopies _,
+                    Component.Abstraction _,
+                    Component.Inboxes _,
+                    Component.Changes _,
+                    Component.SharedVariables _,
+                    Component.GhostVariables _,
+                    Component.TheEnvironment _,
+                    Component.TheBounds _,
+                    Component.Values _ ->
+                    component;
+        };
     }
 }
