@@ -98,7 +98,7 @@
     <xtext.version>2.45.0</xtext.version>
 
     <!-- The tags of the slower tiers: see docs/internals/contributing.md. -->
-    <tests.excluded>integration,long,stress</tests.excluded>
+    <tests.excluded>integration,extended,long,stress</tests.excluded>
     <!-- If not empty, only tests with these tags run. -->
     <tests.included />
     <!-- JVM options for tests; some modules override them. -->
@@ -719,6 +719,15 @@
       <id>integration</id>
       <properties>
         <tests.included>integration</tests.included>
+        <tests.excluded>extended,long,stress</tests.excluded>
+        <quick.jvm>${integration.jvm}</quick.jvm>
+      </properties>
+    </profile>
+    <profile>
+      <!-- ./mvnw -Pextended verify: the tests that do not fit the budget of the run for each push. -->
+      <id>extended</id>
+      <properties>
+        <tests.included>extended</tests.included>
         <tests.excluded>long,stress</tests.excluded>
         <quick.jvm>${integration.jvm}</quick.jvm>
       </properties>

@@ -8,7 +8,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [verify, lint, long]
+        # The extended tests run only for the main branch.
+        stage: ${{ fromJSON(github.ref == 'refs/heads/main' && '["budget lint", "verify", "extended"]' || '["budget lint", "verify"]') }}
     runs-on: ubuntu-latest
     env:
       CI_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}

@@ -22,8 +22,6 @@
     <maven.source.skip>true</maven.source.skip>
     <!-- Users' spark-submit scripts name the jar in this folder. -->
     <spark.home>${maven.multiModuleProjectDirectory}/explorer/cluster/target/spark</spark.home>
-    <!-- All tests except the long ones run whenever this module is built. -->
-    <tests.included />
     <!-- Each test starts a cluster. -->
     <tests.forks>1</tests.forks>
     <tests.jvm>

@@ -17,7 +17,7 @@
 
   <properties>
     <!-- The other files that the tests read; see config/test-inputs. -->
-    <tests.inputs>config .ci</tests.inputs>
+    <tests.inputs>config .ci :!config/*.txt</tests.inputs>
     <!-- Not released. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>

@@ -1,7 +1,5 @@
 package dev.ironwright.testing;
 
-import static dev.ironwright.testing.ScriptProject.artifact;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,33 +24,27 @@ class LongShardsTest {
 
     @BeforeEach
     void createProject() throws Exception {
-        project = ScriptProject.create(root, "config/long-tests", "config/test-inputs");
-        project.write("pom.xml", "<module>a</module>\n<module>a/b</module>\n<module>c</module>\n");
-        project.write("a/pom.xml", artifact("a"));
-        project.write("a/b/pom.xml", artifact("b"));
-        project.write("c/pom.xml", artifact("c") + artifact("b"));
+        project = ScriptProject.create(root, "config/long-tests");
         project.write("a/src/test/java/p/LargeTest.java", LONG_TAG);
         project.write("a/b/src/test/java/p/MediumTest.java", LONG_TAG);
         project.write("c/src/test/java/p/SmallTest.java", LONG_TAG);
     }
 
     @Test
-    void onlyTheNightlyRunSpendsShardsOnAllSeeds() throws Exception {
-        var times = TIMES.replace("LargeTest", "LargeTest 25");
+    void nightlyJobRunsItsPartWithAllSeeds() throws Exception {
+        project.write("config/long-test-times.txt", TIMES);
         project.write("config/resume-tests", "echo $*");
         project.run(0, "chmod +x config/resume-tests");
 
-        assertEquals("0 1/1 p.MediumTest,p.LargeTest,p.SmallTest", listShard(times, 1, 0));
-        assertTrue(project.run(0, "config/long-tests 1 240").contains("-Dtests.share=1 "));
         var nightly = project.run(0, "config/long-tests 1");
         assertTrue(nightly.contains("-Dtests.part=2/3") && !nightly.contains("share"), nightly);
     }
 
     @Test
-    void rotationReachesEveryPartOfEveryClass() throws Exception {
+    void jobsReachEveryPartOfEveryClass() throws Exception {
         var shards = new ArrayList<String>();
-        for (int build = 100; build < 104; build++) {
-            shards.add(listShard(TIMES, build, 0));
+        for (int job = 100; job < 104; job++) {
+            shards.add(listShard(TIMES, job, 0));
         }
         assertEquals(
                 List.of(
@@ -70,22 +62,8 @@ class LongShardsTest {
         assertTrue(output.contains("p.DeletedTest has no long tests"), output);
     }
 
-    @Test
-    void changesSelectTheClassesThatTestThem() throws Exception {
-        project.write("config/long-test-times.txt", TIMES);
-        project.commit();
-        var list = "config/long-tests --list --since HEAD 1 240";
-        project.write("README.md", "");
-        assertEquals("1 2/3 p.LargeTest", project.run(0, list));
-        project.write("a/b/src/test/java/p/Fixture.java", "");
-        assertEquals("0 1/1 p.MediumTest", project.run(0, list));
-        project.write("a/b/src/main/java/p/New.java", "");
-        assertEquals("0 1/1 p.MediumTest,p.SmallTest", project.run(0, list));
-        assertTrue(project.run(0, list.replace("HEAD", "HEAD~9")).endsWith("1 2/3 p.LargeTest"));
-    }
-
-    private String listShard(String times, int build, int expectedStatus) throws Exception {
+    private String listShard(String times, int job, int expectedStatus) throws Exception {
         project.write("config/long-test-times.txt", times);
-        return project.run(expectedStatus, "config/long-tests --list " + build + " 240");
+        return project.run(expectedStatus, "config/long-tests --list " + job);
     }
 }

@@ -22,7 +22,7 @@ import java.util.Set;
 /// Tests `.ci/run` and the scripts around it with a stand-in for Maven. Module `b` depends on
 /// `a`, and `c` on the test jar of `b`.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
-@Tag("integration")
+@Tag("extended")
 class ResumeTestsTest {
     private static final String MAVEN =
             """
@@ -71,9 +71,14 @@ class ResumeTestsTest {
         project.write("b/src/test/java/p/bTest.java", "reads docs/page.md");
         project.write("c/src/test/java/p/cTest.java", "reads nothing");
         project.write("mvnw", MAVEN);
-        project.write("config/cpu-times.txt", "# Header.\n1 1 p.aTest a\n9 1 p.bTest b\n");
+        project.write("config/long-tests", "");
+        project.write("config/cpu-times.txt", "1 1 p.aTest a push\n9 1 p.bTest b push\n");
         // With these on the path, the scripts install nothing.
-        project.run(0, "mkdir bin && touch bin/bwrap bin/cvc5 bin/chromium && chmod +x mvnw bin/*");
+        project.run(
+                0,
+                "mkdir bin && touch bin/bwrap bin/cvc5 bin/chromium && chmod +x mvnw bin/*"
+                        + " config/*");
+        project.commit();
     }
 
     @ParameterizedTest
@@ -129,10 +134,9 @@ class ResumeTestsTest {
                   a p.aTest
                   c p.cTest
                 lint: failed; see target/ci/lint.log
-                  A.java:[1,2] unused
-
+                  A.java:[1,2] unused\
                 """;
-        assertTrue(output.replaceAll(" in \\d+ s", "").contains(summary), output);
+        assertTrue(output.replaceAll(" in \\d+ s", "").endsWith(summary), output);
         assertEquals("ac", testedBy(0, run));
     }
 
@@ -141,28 +145,57 @@ class ResumeTestsTest {
         var error = "[ERROR] Failed to execute goal surefire:test on project b: The VM terminated";
         var crash = "FINALLY='case $* in *-pl?b*) echo \"" + error + "\"; exit 1; esac' ";
         var output = project.run(1, crash + "TESTS_ROTATION=0 .ci/run verify");
-        assertTrue(output.contains("target/ci/verify.log\n  b: The VM terminated\n"), output);
+        assertTrue(output.contains("target/ci/verify.log\n  b: The VM terminated"), output);
     }
 
     @Test
-    void runEndsWithTheClassesThatGrewMost() throws Exception {
-        var nestedRun = "AFTER_CLASS='echo 9000 >$m/target/surefire-reports/p.Nested.cpu' ";
-        var output = project.run(0, nestedRun + "TESTS_ROTATION=0 .ci/run verify");
-        var growth =
+    void runOfBothTiersRefreshesTheRecordInUnitsEvenIfItWasResumed() throws Exception {
+        // The machine is twice as fast as the record, and bTest has become three times as slow.
+        var record = "6 1 p.aTest a push\n6 1 p.bTest b push\n6 1 p.cTest c push\n";
+        var old = record + "7 1 p.aTest a extended\n9 1 p.DeletedTest a extended\n";
+        project.write("config/cpu-times.txt", old);
+        project.commit();
+        var times =
+                "AFTER_CLASS='cd $m/target/surefire-reports; echo 9000 >p.Nested.cpu;"
+                        + " echo $([ $m = b ] && echo 9 || echo 3)000 >p.${m}Test.cpu; cd -' ";
+        var output = project.run(1, times + "FAILING=c .ci/run verify");
+        assertTrue(output.contains("took 15 CPU s, or 30 units at the speed factor 0.50."), output);
+        project.run(0, times + ".ci/run extended");
+        assertEquals(old.strip(), project.run(0, "cat config/cpu-times.txt"));
+
+        assertEquals("c", testedBy(0, times + ".ci/run verify"));
+        assertEquals(
                 """
-                Test classes whose CPU time grew most since config/cpu-times.txt:
-                   +2 s  p.cTest (2 s)
-                   +1 s  p.aTest (2 s)
-                The classes that ran took 6 CPU s, and are recorded with 10.\
-                """;
-        assertTrue(output.endsWith(growth), output);
-        var record = project.run(0, "sed 1d target/ci/cpu-times.txt");
-        assertEquals("2 1 p.aTest a\n2 1 p.bTest b\n2 1 p.cTest c", record);
+                21 1 p.bTest b extended
+                18 1 p.bTest b push
+                7 1 p.aTest a extended
+                7 1 p.cTest c extended
+                6 1 p.aTest a push
+                6 1 p.cTest c push\
+                """,
+                project.run(0, "sed 1d config/cpu-times.txt"));
+    }
+
+    @Test
+    void measuredTimeFailsNoRunUntilItIsRecorded() throws Exception {
+        var slow = "AFTER_CLASS='echo 9000000 >a/target/surefire-reports/p.aTest.cpu' ";
+        var output = project.run(0, slow + ".ci/run budget verify extended");
+        assertTrue(output.contains("The next check will fail: The tier push exceeds"), output);
+        project.run(1, ".ci/run budget");
+    }
+
+    @Test
+    void releaseRunHasEveryTierAndThePushRunOnlyItsOwn() throws Exception {
+        var profiles = "FINALLY='echo $*' %s | grep -oE -- '-P(integration|extended|long)' | uniq";
+        assertEquals("-Pintegration", project.run(0, profiles.formatted(".ci/run")));
+        assertEquals(
+                "-Pintegration\n-Pextended\n-Plong",
+                project.run(0, profiles.formatted("config/release-tests")));
     }
 
     @Test
     void lanesShareTheModulesByTheirRecordedTimes() throws Exception {
-        var inLanes = "TESTS_LANES=2 FINALLY='echo $* >>target/lanes' " + VERIFY;
+        var inLanes = "TESTS_LANES=2 TESTS_TIER=push FINALLY='echo $* >>target/lanes' " + VERIFY;
         assertEquals("abc", testedBy(1, "FAILING=c " + inLanes));
         assertEquals(
                 "-pl a,c\n-pl b", project.run(0, "grep -o -- '-pl [^ ]*' target/lanes | sort"));
@@ -201,7 +234,6 @@ class ResumeTestsTest {
 
     @Test
     void releaseRunOfOneModuleCountsTowardsTheWholeRun() throws Exception {
-        project.commit();
         assertEquals("b", testedBy(0, "config/release-tests b/"));
         assertEquals("ac", testedBy(0, "config/release-tests"));
         assertTrue(project.run(2, "config/release-tests d").startsWith("d is not a module"));
@@ -210,7 +242,6 @@ class ResumeTestsTest {
     @Test
     void releaseRunKeepsItsShareUntilItPasses() throws Exception {
         var release = "FINALLY='echo $*' config/release-tests";
-        project.commit();
         assertTrue(project.run(1, "FAILING=c " + release).contains("-Dtests.share=1 "));
         project.write("c/src/main/Fix.java", "");
         project.commit();
@@ -236,7 +267,6 @@ class ResumeTestsTest {
 
     @Test
     void lintChecksAllFilesIfTheBaseIsUnknownOrARuleChanged() throws Exception {
-        project.commit();
         var allFiles = lintOptions("config/lint");
         assertFalse(allFiles.contains("-Dlint.sources"), allFiles);
         assertEquals(allFiles, lintOptions(".ci/run lint"));
