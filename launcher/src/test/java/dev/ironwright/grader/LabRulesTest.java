@@ -57,7 +57,7 @@ class LabRulesTest {
                 .findFailure();
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @MethodSource("firstUnsafeSolutions")
     void unsafeSolutionFailsARuleCheckWithAConcreteInput(Mistake edit) throws IOException {
@@ -80,7 +80,7 @@ class LabRulesTest {
         unsafeSolutionFailsARuleCheckWithAConcreteInput(edit);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @MethodSource("firstCorrectSolutions")
     void unusualButCorrectLabSolutionSatisfiesTheSingleStepGradingRules(Mistake edit)

@@ -81,7 +81,7 @@ class LabsTest {
         return all.stream();
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @FieldSource("LABS")
     void theReferenceSolutionPassesEveryLevel(String name) throws IOException {

@@ -19,7 +19,7 @@ class ApiPageTest {
 
     @TempDir private Path folder;
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void programPrintsTheDocumentedVerdict() throws IOException, InterruptedException {
         var page = Files.readString(Path.of("../docs/api.md"));

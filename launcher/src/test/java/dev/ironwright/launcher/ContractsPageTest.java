@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Follows the tutorial on contracts in `docs/advanced-proofs.md`.
-@Tag("integration")
+@Tag("extended")
 class ContractsPageTest {
 
     private static final String STATUS = "proved-assuming-contracts";

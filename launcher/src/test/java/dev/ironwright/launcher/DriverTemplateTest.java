@@ -47,14 +47,14 @@ class DriverTemplateTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void correctImplementationPasses() throws Exception {
         runProjectTest();
     }
 
     /// Each step count is that of the shortest execution that exposes the bug.
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest(name = "{0}")
     @CsvSource(
             delimiter = '|',

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Tests the contents of exported HTML pages, and their behaviour in a browser.
-@Tag("integration")
+@Tag("extended")
 class ExportedPageTest {
 
     private static final String BROWSE =

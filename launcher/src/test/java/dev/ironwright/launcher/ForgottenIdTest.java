@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-@Tag("integration")
+@Tag("extended")
 class ForgottenIdTest {
     private static final String MODEL =
             """

@@ -16,7 +16,7 @@ import java.util.List;
 
 /// By default, the optimizing compiler replaces a frequent exception with one that has no message
 /// or stack trace. `-Xbatch` makes that independent of timing.
-@Tag("integration")
+@Tag("extended")
 class FrequentExceptionTest {
 
     private static final String MODEL =

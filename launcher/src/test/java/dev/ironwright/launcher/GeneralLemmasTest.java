@@ -55,7 +55,7 @@ class GeneralLemmasTest {
         assertTrue(lemmas.contains("record SomeRunnerHolds(Hosts<Runner> runnerHosts)"), lemmas);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void lemmaSaysThatAnInboxHoldsAMajority() throws IOException {
         var lemmas =
@@ -74,7 +74,7 @@ class GeneralLemmasTest {
         assertTrue(lemmas.contains(".count() > nodeHosts.size()"), lemmas);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void lemmaSaysThatEachElementHasAWitness() throws IOException {
         var lemmas =

@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Tests `infer` on the built-in protocols, and `induct` on those without domain annotations.
-@Tag("integration")
+@Tag("extended")
 class InferTest {
     private static final int MAX_LEMMAS = 25;
 

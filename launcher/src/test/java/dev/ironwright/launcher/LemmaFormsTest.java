@@ -41,7 +41,7 @@ class LemmaFormsTest {
         return source.substring(source.indexOf("interface InferredLemmas"));
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void lemmaRangesOverKeysAndOffersSeveralWitnesses() throws IOException {
         var lemmas = savedLemmas(write("Parcels", "", ""));

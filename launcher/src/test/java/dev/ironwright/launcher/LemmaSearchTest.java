@@ -39,7 +39,7 @@ class LemmaSearchTest {
                 .toList();
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void lemmasRelateSharedVariablesToTheVariantsOfASealedType() {
         var comments = prove("TicketLock", "Exclusion", "comment");
@@ -50,7 +50,7 @@ class LemmaSearchTest {
                 comments::toString);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void lemmasThatDifferInAConstantAreMerged() {
         var comments = prove("ThreePhaseCommit", "Atomic", "comment");
@@ -92,7 +92,7 @@ class LemmaSearchTest {
                 comments::toString);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void savedLemmasShiftAClockByAConstant(@TempDir Path folder) throws IOException {
         var source =

@@ -66,7 +66,7 @@ class LessonsTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @MethodSource("pages")
     void quickLessonCommandsGiveTheDocumentedResults(Path page) throws IOException {

@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Follows the checks and proofs in `docs/liveness.md`. [StallGuideTest] follows its election.
-@Tag("integration")
+@Tag("extended")
 class LivenessGuideTest {
     private static final Path STABLE_LEADER =
             Path.of("../samples/src/main/java/dev/ironwright/samples/multipaxos/StableLeader.java");

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Tests the `mutate` command, which reports the claims that detect each mutant.
-@Tag("integration")
+@Tag("extended")
 class MutateTest {
 
     @TempDir private Path folder;

@@ -66,7 +66,7 @@ class OverviewTest {
                         .contains("one of term, "));
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void pageHasTheRowsOfTheTerminal() throws Exception {
         var browser = Browser.find();
@@ -80,7 +80,7 @@ class OverviewTest {
         assertTrue(seen.get("switches").getAsBoolean());
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void sharedVariablesHaveAnOverview() {
         var run = Run.of("check", "missionaries");

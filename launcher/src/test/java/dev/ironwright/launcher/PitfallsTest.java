@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Ordinary Java that compiles but could give a misleading verdict.
-@Tag("integration")
+@Tag("extended")
 class PitfallsTest {
 
     private static final String ASSERT = "assert self.n < 2 : \"never more than 1\";";

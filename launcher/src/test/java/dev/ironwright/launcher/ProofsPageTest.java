@@ -22,7 +22,7 @@ class ProofsPageTest {
 
     @TempDir private Path folder;
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void tutorialLeadsFromACheckToProofsWithFoundAndWrittenLemmas() throws IOException {
         var page = Files.readString(Path.of("../docs/proofs.md"));

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the lassos of `raft-pre-vote`, which are too deep for an exhaustive search.
-@Tag("integration")
+@Tag("extended")
 class PublishedStallsTest {
     @ParameterizedTest
     @ValueSource(strings = {"no-quorum-check", "ignores-old-pre-votes"})

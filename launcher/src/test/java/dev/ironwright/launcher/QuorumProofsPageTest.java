@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Follows the tutorial on quorums in `docs/proofs.md`, with the page's own commands.
-@Tag("integration")
+@Tag("extended")
 class QuorumProofsPageTest {
     private static final String JAVA_BLOCK = "(?s)```java\\R(.*?)```";
 

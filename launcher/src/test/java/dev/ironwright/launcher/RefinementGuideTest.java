@@ -12,7 +12,7 @@ import java.nio.file.Path;
 class RefinementGuideTest {
     @TempDir private Path folder;
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void guideLeadsFromAWrongMappingToAProof() throws IOException {
         var section = ManualPages.section("stronger-claims", "Checking a refinement");

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Tests `trace --save-as` on the traces of scenarios.
-@Tag("integration")
+@Tag("extended")
 class SaveAsTest {
 
     private static final String MODEL =

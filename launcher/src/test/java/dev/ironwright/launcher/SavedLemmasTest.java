@@ -72,7 +72,7 @@ class SavedLemmasTest {
         return run;
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void searchIsTheDefaultUnlessAFailureIsExpectedAndItsOutputCanBePasted() throws IOException {
         Files.writeString(file(), BELL);
@@ -90,7 +90,7 @@ class SavedLemmasTest {
         run(0, "prove", "--no-lemma-search");
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void savingForOneClaimAfterAnotherKeepsTheEncodingAndTheLineEndings() throws IOException {
         var imports =
@@ -118,7 +118,7 @@ class SavedLemmasTest {
         assertEquals(saved, Files.readString(file(), UTF_16LE));
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void lemmasThatAreFalseOrDoNotCompileAreReplacedWithABackup() throws IOException {
         Files.writeString(file(), BELL);
@@ -141,7 +141,7 @@ class SavedLemmasTest {
         assertEquals(renamed, Files.readString(folder.resolve("Bell.java.2.bak")));
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void exportHasTheLemmasButItsCodeDoesNotDependOnThem(@TempDir Path project) throws IOException {
         Files.writeString(file(), BELL);

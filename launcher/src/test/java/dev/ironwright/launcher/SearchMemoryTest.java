@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Tests searches whose cached steps take much more memory than their states.
-@Tag("integration")
+@Tag("extended")
 class SearchMemoryTest {
     @TempDir private Path folder;
 

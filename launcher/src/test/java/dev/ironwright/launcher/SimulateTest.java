@@ -49,6 +49,7 @@ class SimulateTest {
                 "json");
     }
 
+    @Tag("extended")
     @Test
     void seedAndStepLimitGiveTheSameReportWithAnyNumberOfWorkers() {
         var command =
@@ -62,6 +63,7 @@ class SimulateTest {
         assertTrue(one.getAsJsonObject("reach").get("situations").getAsLong() > 0);
     }
 
+    @Tag("extended")
     @Test
     void restartsReachAGoalThatPlainWalksMiss() {
         var command =
@@ -173,6 +175,7 @@ class SimulateTest {
                 "\"kind\":\"source\"");
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -193,6 +196,7 @@ class SimulateTest {
         StallReportsTest.assertPrints(0, Run.of("scenario", scenario), "Decide");
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource({
         "nodes=40 partitions=2, 12, Agreement",

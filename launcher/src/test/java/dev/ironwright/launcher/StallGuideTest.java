@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /// Follows the election in `docs/liveness.md`.
-@Tag("integration")
+@Tag("extended")
 class StallGuideTest {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\R(.*?)^```");
     private static final Pattern FIX = Pattern.compile("change `([^`]+)` to `([^`]+)`");

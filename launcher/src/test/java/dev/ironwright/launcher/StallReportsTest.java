@@ -37,6 +37,7 @@ class StallReportsTest {
 
     @TempDir private Path folder;
 
+    @Tag("extended")
     @Test
     void lassoIsMarkedAndCanBeContinuedFromItsScenario() {
         var run = run(SIMULATE + " --trace TMP/a.itf.json --scenario TMP/a.scenario");
@@ -57,6 +58,7 @@ class StallReportsTest {
         assertEquals(151, run("liveness " + RETRIES + " --from TMP/missing.scenario").exit());
     }
 
+    @Tag("extended")
     @Test
     void livenessFromAScenarioCoversOnlyItsContinuations() throws IOException {
         Files.writeString(
@@ -89,6 +91,7 @@ class StallReportsTest {
                 "this fault lasts");
     }
 
+    @Tag("extended")
     @Test
     void suspicionIsAnnouncedAndSavedButIsNoVerdict() {
         var run = run(SIMULATE + COUNTING + " --trace TMP/a.itf.json --scenario TMP/a.scenario");
@@ -118,6 +121,7 @@ class StallReportsTest {
                 "Suspected stall: ");
     }
 
+    @Tag("extended")
     @Test
     void checksDrawANewSeedAndReportIt() {
         var command = "check " + RETRIES + COUNTING;
@@ -145,6 +149,7 @@ class StallReportsTest {
         assertPrints(78, run(command + " --format sarif"), "ironwright/simulate/");
     }
 
+    @Tag("extended")
     @Test
     void skippedClaimIsNamedWithItsReason() {
         var command = "simulate " + RETRIES + " --walks 2 --property Finishes";
@@ -182,6 +187,7 @@ class StallReportsTest {
                 "name=\"Patient\"><skipped>");
     }
 
+    @Tag("extended")
     @Test
     void crashOfTheRandomSearchReachesTheReports() {
         var model = Loader.load(RETRIES);
@@ -202,6 +208,7 @@ class StallReportsTest {
         assertTrue(json.contains("\"kind\":\"random-search-failed\""), json);
     }
 
+    @Tag("extended")
     @Test
     void stallIsFoundAmongMillionsOfPartitionsAndInitialStates() {
         assertPrints(

@@ -250,7 +250,7 @@ class SuspectsReportTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void storedTraceAndItsPageHaveTheSuspectsOfTheCheck() throws Exception {
         var browser = Browser.find();

@@ -217,7 +217,7 @@ class SymbolicCheckTest {
 
     /// The explicit searches cannot finish 10^12 states on any machine, and the trial has a budget
     /// of states instead of time.
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void checkAndEstimateRecommendSymbolicSearchWhenALargeModelHitsALimit() throws IOException {
         var model = counters("set: hosts=2\n");

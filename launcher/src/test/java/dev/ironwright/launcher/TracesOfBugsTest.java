@@ -43,7 +43,7 @@ class TracesOfBugsTest {
                     "multi-paxos:any-vote Agreement",
                     "pbft:trusts-primary");
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void reorderingKeepsTheViolationsOfShallowBugs() {
         assertReorderingKeepsViolations(shallowBugs().toList(), 1);

@@ -29,7 +29,7 @@ class TroubleshootingPageTest {
                 .mapToObj(i -> Arguments.of(messages.get(i), corrections.get(i)));
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @MethodSource("entries")
     void wrongCodeGivesTheMessage(String session, String correction) throws IOException {

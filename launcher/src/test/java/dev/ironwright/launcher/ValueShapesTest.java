@@ -73,36 +73,9 @@ class ValueShapesTest {
                     List<Item> | List.of(a, b) |
                     Set<Item> | Set.of(a, b) |
                     Map<Item, Item> | Map.of(a, b, b, a) |
-                    SortedSet<Item> | ImmutableSortedSet.orderedBy(Item::compareTo).add(a, b).build() |
-                    SortedMap<Item, Item> | ImmutableSortedMap.of(a, b, b, a) |
-                    Collection<Item> | List.of(a, b) |
-                    NavigableSet<Item> | ImmutableSortedSet.of(a, b) |
-                    NavigableMap<Item, Item> | ImmutableSortedMap.of(a, b) |
                     SequencedSet<Item> | ImmutableSortedSet.of(a, b) | declare it as a List
-                    SequencedMap<Item, Item> | ImmutableSortedMap.of(a, b) | declare it as a List
-                    ImmutableCollection<Item> | ImmutableList.of(a, b) | declare it as a List
-                    ImmutableList<Item> | ImmutableList.of(a, b) |
-                    ImmutableSet<Item> | ImmutableSet.of(a, b) |
-                    ImmutableMap<Item, Item> | ImmutableMap.of(a, b, b, a) |
-                    ImmutableBiMap<Item, Item> | ImmutableBiMap.of(a, b, b, a) |
-                    ImmutableSortedSet<Item> | ImmutableSortedSet.of(a, b) |
-                    ImmutableMultiset<Item> | ImmutableMultiset.of(a, b, a) |
-                    ImmutableSortedMultiset<Item> | ImmutableSortedMultiset.of(a, b, a) |
-                    ListMultimap<Item, Item> | ImmutableListMultimap.of(a, b, a, b) |
-                    SetMultimap<Item, Item> | ImmutableSetMultimap.of(a, a, a, b) |
-                    Table<Item, Item, Item> | ImmutableTable.of(a, b, a) |
-                    PVector<Item> | TreePVector.from(List.of(a, b)) |
-                    PStack<Item> | ConsPStack.from(List.of(a, b)) |
-                    PSet<Item> | HashTreePSet.singleton(a) |
-                    PBag<Item> | HashTreePBag.from(List.of(a, a)) |
-                    OrderedPSet<Item> | OrderedPSet.from(List.of(a, b)) |
-                    TreePSet<Item> | TreePSet.of(a, b) |
                     PMap<Item, Item> | HashTreePMap.singleton(a, b) |
-                    OrderedPMap<Item, Item> | OrderedPMap.singleton(a, b).plus(b, a) |
-                    TreePMap<Item, Item> | TreePMap.singleton(a, b).plus(b, a) |
                     SortedSet<Item> | ImmutableSortedSet.<Item>reverseOrder().add(a, b).build() | comparator
-                    SortedMap<Item, Item> | ImmutableSortedMap.<Item, Item>reverseOrder().put(a, b).build() | comparator
-                    TreePSet<Item> | TreePSet.of(Comparator.<Item>reverseOrder(), a, b) | comparator
                     """)
     void everyConsumerKeepsTheValueOrRejectsIt(String type, String expression, String rejection)
             throws Exception {
@@ -123,6 +96,45 @@ class ValueShapesTest {
         if (rejection != null) {
             assertTrue(export.err().replaceAll("\\s+", " ").contains(rejection), export::toString);
         }
+    }
+
+    @Tag("extended")
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    SortedSet<Item> | ImmutableSortedSet.orderedBy(Item::compareTo).add(a, b).build() |
+                    SortedMap<Item, Item> | ImmutableSortedMap.of(a, b, b, a) |
+                    Collection<Item> | List.of(a, b) |
+                    NavigableSet<Item> | ImmutableSortedSet.of(a, b) |
+                    NavigableMap<Item, Item> | ImmutableSortedMap.of(a, b) |
+                    SequencedMap<Item, Item> | ImmutableSortedMap.of(a, b) | declare it as a List
+                    ImmutableCollection<Item> | ImmutableList.of(a, b) | declare it as a List
+                    ImmutableList<Item> | ImmutableList.of(a, b) |
+                    ImmutableSet<Item> | ImmutableSet.of(a, b) |
+                    ImmutableMap<Item, Item> | ImmutableMap.of(a, b, b, a) |
+                    ImmutableBiMap<Item, Item> | ImmutableBiMap.of(a, b, b, a) |
+                    ImmutableSortedSet<Item> | ImmutableSortedSet.of(a, b) |
+                    ImmutableMultiset<Item> | ImmutableMultiset.of(a, b, a) |
+                    ImmutableSortedMultiset<Item> | ImmutableSortedMultiset.of(a, b, a) |
+                    ListMultimap<Item, Item> | ImmutableListMultimap.of(a, b, a, b) |
+                    SetMultimap<Item, Item> | ImmutableSetMultimap.of(a, a, a, b) |
+                    Table<Item, Item, Item> | ImmutableTable.of(a, b, a) |
+                    PVector<Item> | TreePVector.from(List.of(a, b)) |
+                    PStack<Item> | ConsPStack.from(List.of(a, b)) |
+                    PSet<Item> | HashTreePSet.singleton(a) |
+                    PBag<Item> | HashTreePBag.from(List.of(a, a)) |
+                    OrderedPSet<Item> | OrderedPSet.from(List.of(a, b)) |
+                    TreePSet<Item> | TreePSet.of(a, b) |
+                    OrderedPMap<Item, Item> | OrderedPMap.singleton(a, b).plus(b, a) |
+                    TreePMap<Item, Item> | TreePMap.singleton(a, b).plus(b, a) |
+                    SortedMap<Item, Item> | ImmutableSortedMap.<Item, Item>reverseOrder().put(a, b).build() | comparator
+                    TreePSet<Item> | TreePSet.of(Comparator.<Item>reverseOrder(), a, b) | comparator
+                    """)
+    void everyConsumerKeepsARarerValueOrRejectsIt(String type, String expression, String rejection)
+            throws Exception {
+        everyConsumerKeepsTheValueOrRejectsIt(type, expression, rejection);
     }
 
     @Test

@@ -67,7 +67,7 @@ class ComposedLivenessProofsTest {
                 argument::toString);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void multiPaxosDecidesUnderAStableLeader() {
         assertMultiPaxosDecides(0);
@@ -165,7 +165,7 @@ class ComposedLivenessProofsTest {
                 ProofOutcome.Conditional.class, report.outcome(), report.outcome()::toString);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void someExecutionOfMultiPaxosHasAStableLeader() {
         assertWitnessed(

@@ -25,7 +25,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// A user's copy of a sample is analyzed more strictly, but must get the same optimizations.
-@Tag("integration")
+@Tag("extended")
 class CopiedSamplesTest {
 
     private static final int STEPS = 100;

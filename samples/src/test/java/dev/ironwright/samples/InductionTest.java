@@ -92,6 +92,7 @@ class InductionTest {
                 .forEach(reach -> assertInstanceOf(ReachabilityResult.Unreachable.class, reach));
     }
 
+    @Tag("extended")
     @Test
     void lockInvariantsAreInductiveAndImplyMutualExclusion() {
         var report =
@@ -114,6 +115,7 @@ class InductionTest {
         assertUnreachable(report);
     }
 
+    @Tag("extended")
     @Test
     void lockTransferInvariantIsNotImpliedByTheOtherInvariants() {
         var report =
@@ -147,6 +149,7 @@ class InductionTest {
         assertEquals("inductive", report.verdict(), () -> failedObligations(report));
     }
 
+    @Tag("extended")
     @Test
     void paxosLemmasDoNotImplyTwoOfTheExtraLemmas() {
         var report =
@@ -188,6 +191,7 @@ class InductionTest {
         assertUnreachable(report);
     }
 
+    @Tag("extended")
     @Test
     void paxosLemmasAreInductiveWithTwoAcceptors() {
         var report = checkInduction(PaxosProof.class, Map.of("acceptors", "2"), PAXOS, "Agreement");
@@ -196,6 +200,7 @@ class InductionTest {
 
     /// A subset of [#threeAcceptorPaxosProofFailsWithoutAnyOneLemma]. With two acceptors
     /// every quorum contains both, so `VoteWithinPromise` is not needed.
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -84,13 +84,13 @@ class IronFleetProofsTest {
         assertOneMachine(0);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void ironKvKeepsEachKeyInOnePlace() {
         assertOwnership(0);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void ironKvIsOneHashTable() {
         assertOneTable(0);

@@ -59,7 +59,7 @@ class PublishedBugsTest {
     }
 
     /// The published counterexample has one more view than the variant's bounds.
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void stateTransferLosesAnOperationWithinTheBoundsOfItsVariant() {
         assertViolates(
@@ -119,7 +119,7 @@ class PublishedBugsTest {
                         """));
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource({
         "vr-state-transfer, 100520",
@@ -134,7 +134,7 @@ class PublishedBugsTest {
         assertEquals(states, report.census().distinct());
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource({
         "vr-state-transfer, truncates-early",

@@ -59,10 +59,15 @@ class RecheckedProofsTest {
     }
 
     @Tag("integration")
-    @ParameterizedTest
-    @ValueSource(strings = {"lock", "paxos"})
-    void safetyProofIsConfirmed(String sample) throws Exception {
-        recheck(sample, ProofRequest.DEFAULT);
+    @Test
+    void safetyProofOfTheLockIsConfirmed() throws Exception {
+        recheck("lock", ProofRequest.DEFAULT);
+    }
+
+    @Tag("extended")
+    @Test
+    void safetyProofOfPaxosIsConfirmed() throws Exception {
+        recheck("paxos", ProofRequest.DEFAULT);
     }
 
     @Tag("integration")

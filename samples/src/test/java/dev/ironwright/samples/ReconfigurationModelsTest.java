@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Checks and proves the models in `samples/reconfiguration`, and finds their seeded bugs.
-@Tag("integration")
+@Tag("extended")
 class ReconfigurationModelsTest {
     private static final String HANDOVER = "reconfiguration/handover/Handover.java";
     private static final String UPGRADE = "reconfiguration/upgrade/RollingUpgrade.java";

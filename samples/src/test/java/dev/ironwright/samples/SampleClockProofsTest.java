@@ -58,7 +58,7 @@ class SampleClockProofsTest {
         assertFalse(caveats.stream().anyMatch(it -> it.startsWith("Vacuous")), caveats::toString);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource(textBlock = MODELS)
     void allClaimsAreProved(String model, String livenessClaims) {

@@ -25,15 +25,16 @@ import java.util.List;
 
 /// Proves the liveness claims of the samples for all sizes, and checks that no false variation is proved.
 class SampleLivenessProofsTest {
-    private static final String CLAIMS =
+    private static final String FIRST_CLAIM = "lock, EveryHostGetsTheLock\n";
+
+    private static final String OTHER_CLAIMS =
             """
-            lock,                        EveryHostGetsTheLock
             two-phase-commit,            EverybodySettles
             two-phase-commit:restarts,   Terminates
             peterson,                    NobodyStarves
             ring-election,               TheGreatestIsElected
-                        kv-core:fair,                DelegationArrives
-            lock-server,                   NoStarvation
+            kv-core:fair,                DelegationArrives
+            lock-server,                 NoStarvation
             paxos-proof:stable-proposer, StableProposerDecides
             proofs/EndlessLock.java,     HoldsAgainAndAgain
             proofs/TicketLock.java,      NoStarvation
@@ -85,14 +86,21 @@ class SampleLivenessProofsTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @CsvSource(textBlock = CLAIMS)
+    @CsvSource(textBlock = FIRST_CLAIM)
     void claimIsProved(String model, String claim) {
         assertProved(Loader.load(model), claim, 0);
     }
 
+    @Tag("extended")
+    @ParameterizedTest
+    @CsvSource(textBlock = OTHER_CLAIMS)
+    void otherClaimIsProved(String model, String claim) {
+        claimIsProved(model, claim);
+    }
+
     @Tag("long")
     @ParameterizedTest
-    @CsvSource(textBlock = CLAIMS)
+    @CsvSource(textBlock = FIRST_CLAIM + OTHER_CLAIMS)
     void claimIsProvedWithTwoMoreSolverSeeds(String model, String claim) {
         Seeds.share(1, 3).forEach(seed -> assertProved(Loader.load(model), claim, seed));
     }

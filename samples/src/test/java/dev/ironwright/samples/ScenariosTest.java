@@ -129,6 +129,7 @@ class ScenariosTest {
         assertEquals(text.orElseThrow(), scenario.toText());
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @MethodSource("scenarios")
     void scenarioCreatedFromTraceReplaysToSameTrace(Scenario scenario) {
@@ -145,6 +146,7 @@ class ScenariosTest {
     }
 
     /// Each of these goals of IronRSL has a scenario that shows how it is reached.
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -172,6 +174,7 @@ class ScenariosTest {
         return Library.builtIn().entries().stream().map(Library.Entry::name);
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @MethodSource("models")
     void randomWalkOfEverySampleRoundTripsThroughScenarioText(String name) {

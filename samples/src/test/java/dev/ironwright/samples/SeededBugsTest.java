@@ -112,7 +112,16 @@ abstract class SeededBugsTest {
     abstract Stream<String> variants();
 
     Stream<String> smallVariants() {
-        return variants().filter(modelName -> !LARGE.contains(modelName));
+        return variants().filter(it -> !LARGE.contains(it) && !isOfTheCourse(it));
+    }
+
+    /// The small variants that [VariantsTest] searches for each push.
+    Stream<String> courseVariants() {
+        return variants().filter(it -> !LARGE.contains(it) && isOfTheCourse(it));
+    }
+
+    private static boolean isOfTheCourse(String modelName) {
+        return Stream.of("lock:", "paxos:", "two-phase-commit:").anyMatch(modelName::startsWith);
     }
 
     Stream<String> largeVariants() {
@@ -120,7 +129,7 @@ abstract class SeededBugsTest {
     }
 
     /// A variant that exceeds the state limit fails here, and belongs in [#LARGE].
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @MethodSource("smallVariants")
     void smallVariantHasItsExpectedVerdict(String modelName) {

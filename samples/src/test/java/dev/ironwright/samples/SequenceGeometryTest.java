@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 
 /// Tests the sequence diagrams of all shipped scenarios and of random traces, in narrow and wide
 /// panes and as exported.
-@Tag("integration")
+@Tag("extended")
 class SequenceGeometryTest {
 
     private static final Path ROOT = Path.of("..");

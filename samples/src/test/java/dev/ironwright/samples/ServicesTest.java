@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Tests the detection and explanation of non-linearizable histories in the samples.
-@Tag("integration")
+@Tag("extended")
 class ServicesTest {
 
     /// The configurations in which these claims hold are tested in [SeededBugsTest].

@@ -20,14 +20,20 @@ import java.util.stream.Stream;
 
 /// Proves the samples that are complete protocols, and checks that their seeded bugs are not proved.
 class SystemProofsTest {
-    static final String THEOREMS =
+    private static final String THEOREMS_OF_PAXOS =
             """
             paxos,       Agreement Validity LearnedIsChosen LearnedFromMajority KeepsItsPromise PromiseIsTruthful RefinesConsensus
+            """;
+
+    private static final String OTHER_THEOREMS =
+            """
             multi-paxos, Agreement OneValuePerBallot ChosenSurvives Validity VotesAreProposed LearnedIsChosen KeepsItsPromise PromiseIsTruthful NoGapIsLeft
             raft,        ElectionSafety LogMatching OneVotePerTerm LeaderAppendOnly LogWithinTerm
             pbft,        Agreement
             kv-core,     NoKeyIsLost OneOwner OneDelegationPerKey OwnerMatchesSpec RefinesOneMap
             """;
+
+    static final String THEOREMS = THEOREMS_OF_PAXOS + OTHER_THEOREMS;
 
     private static void assertProved(String sample, String claims, int seed) {
         var report =
@@ -45,7 +51,14 @@ class SystemProofsTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @CsvSource(textBlock = THEOREMS)
+    @CsvSource(textBlock = THEOREMS_OF_PAXOS)
+    void paxosIsProvedWithoutOptions(String sample, String claims) {
+        assertProved(sample, claims, 0);
+    }
+
+    @Tag("extended")
+    @ParameterizedTest
+    @CsvSource(textBlock = OTHER_THEOREMS)
     void theoremIsProvedWithoutOptions(String sample, String claims) {
         assertProved(sample, claims, 0);
     }

@@ -26,8 +26,15 @@ class VariantsTest extends SeededBugsTest {
         return all().filter(modelName -> !isIronFleetVariant(modelName));
     }
 
-    /// An edit of a sample can break the patch of a variant.
     @Tag("integration")
+    @ParameterizedTest
+    @MethodSource("courseVariants")
+    void variantOfTheCourseHasItsExpectedVerdict(String modelName) {
+        smallVariantHasItsExpectedVerdict(modelName);
+    }
+
+    /// An edit of a sample can break the patch of a variant.
+    @Tag("extended")
     @ParameterizedTest
     @MethodSource("slowVariants")
     void slowVariantLoads(String modelName) {

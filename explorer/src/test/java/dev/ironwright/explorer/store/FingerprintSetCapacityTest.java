@@ -117,7 +117,7 @@ class FingerprintSetCapacityTest {
         assertEquals(31, FingerprintSet.capacity() / 1_000_000_000, "the documented limit");
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void setCommitsExactlyTheMemoryThatItUses() {
         var fingerprints = random.longs(1_000_000).toArray();
@@ -130,7 +130,7 @@ class FingerprintSetCapacityTest {
         assertTrue(memory.isReleased);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void failedCommitLosesNoFingerprint() {
         var fingerprints = random.longs(200_000).toArray();
@@ -146,7 +146,7 @@ class FingerprintSetCapacityTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void setThatCannotCommitItsFirstSlotsReleasesItsAddresses() {
         memory.commitLimit = 1;

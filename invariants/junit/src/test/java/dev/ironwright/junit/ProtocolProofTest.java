@@ -26,7 +26,7 @@ import java.nio.charset.StandardCharsets;
 /// Tests proofs as JUnit assertions.
 class ProtocolProofTest {
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void claimThatNeedsAMaximumIsProvedOnlyIfTheMaximumIsKept() {
         ProtocolProof.of(Turnstile.class).keepMaximum("limit").run();
@@ -53,7 +53,7 @@ class ProtocolProofTest {
         proof.expect("violated:OneTicket").run();
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void livenessClaimWithOtherBoundsIsAttemptedToo() {
         ProtocolProof.of(Bell.class).run();
@@ -99,7 +99,7 @@ class ProtocolProofTest {
         assertTrue(text.contains("A sampled state violates WithinCapacity"), text);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void proofWithHostsPrintsTheWholeResult() {
         var originalErr = System.err;

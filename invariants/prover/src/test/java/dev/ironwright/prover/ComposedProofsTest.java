@@ -152,7 +152,7 @@ class ComposedProofsTest {
     }
 
     /// The columns are the annotations, the kind, `from`, `to` and the assumptions.
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource(
             delimiter = '~',

@@ -162,6 +162,7 @@ class ContractProofsTest {
         assertEquals(2, report.testedContractsOf("Sorted").size(), report::toString);
     }
 
+    @Tag("extended")
     @Test
     void namedContractIsHiddenFromOtherClaims() {
         var source =
@@ -173,6 +174,7 @@ class ContractProofsTest {
         assertEquals("Add preserves IsASet", TestModels.openObligationOf(source));
     }
 
+    @Tag("extended")
     @Test
     void theoremFixesBoundsAndMayOmitItsConditionalPart() {
         var source =
@@ -224,6 +226,7 @@ class ContractProofsTest {
                         "requires() { return " + precondition));
     }
 
+    @Tag("extended")
     @Test
     void examplesSupplyRareValues() {
         var source =
@@ -315,6 +318,7 @@ class ContractProofsTest {
                 withMembers(COUNTER, method + contract("Exact", component, condition)));
     }
 
+    @Tag("extended")
     @Test
     void overflowInOpaqueCodeIsNotAFailure() {
         var source =
@@ -328,6 +332,7 @@ class ContractProofsTest {
         TestModels.assertProved(prove(source));
     }
 
+    @Tag("extended")
     @Test
     void exampleOfAnotherTypeIsReported() {
         assertBroken(
@@ -348,6 +353,7 @@ class ContractProofsTest {
         return withMembers(source, contract("Wraps", "int n", "next(n) <= 100"));
     }
 
+    @Tag("extended")
     @Test
     void contractOfSupportedCodeIsProvedAndNotAssumed() {
         var report = prove(wrappingCounter());
@@ -375,6 +381,7 @@ class ContractProofsTest {
                                         "has(all, n) == all.contains(n)")));
     }
 
+    @Tag("extended")
     @Test
     void codeWithAHugeFormulaIsOnlyTested() {
         var source =

@@ -80,6 +80,7 @@ class FailedProofsTest {
         assertEquals(1, failure.counterexample().orElseThrow().trace().initial().network().size());
     }
 
+    @Tag("extended")
     @Test
     void allOpenObligationsAreListed() {
         var source =
@@ -123,6 +124,7 @@ class FailedProofsTest {
                         .isConfirmed());
     }
 
+    @Tag("extended")
     @Test
     void boundsOfTheSolversCounterexampleAreSearchedForAViolation() {
         var source =
@@ -134,6 +136,7 @@ class FailedProofsTest {
         assertEquals("Bounds[nodes=1, key=1000]", outcome.search().instance().bounds().toString());
     }
 
+    @Tag("extended")
     @Test
     void allUnsupportedConstructsAreListed() {
         var source =

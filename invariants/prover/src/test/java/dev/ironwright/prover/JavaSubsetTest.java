@@ -125,6 +125,7 @@ class JavaSubsetTest {
         assertEquals(Map.of(), unexpectedResults);
     }
 
+    @Tag("extended")
     @Test
     void theoremsAreProved() {
         assertResults(

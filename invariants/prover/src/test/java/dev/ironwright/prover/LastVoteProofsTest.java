@@ -124,6 +124,7 @@ class LastVoteProofsTest {
             }
             """;
 
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(strings = {"id.index() < liars", "id.index() >= nodes - liars"})
     void oneReportMoreThanLiarsIsHonest(String lies) {
@@ -138,12 +139,14 @@ class LastVoteProofsTest {
                 openObligationOf(edited(RUMOR, "LIES", "id.index() <= liars")));
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(strings = {"votes.size()", "votes.size() + 1"})
     void setOfVotesBecomesAQuorum(String tally) {
         assertProved(prove(edited(ELECTION, "TALLY", tally)));
     }
 
+    @Tag("extended")
     @Test
     void mapOfRepliesBecomesAQuorum() {
         var source = edited(ELECTION, "TALLY", "votes.size() + 1");

@@ -311,7 +311,7 @@ class LivenessProofsTest {
                             + " setup.weaklyFairWhen(Send.class, (_, _) -> true); return setup"));
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @MethodSource("harmlessEdits")
     void trueClaimIsProved(String source) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 
 /// Tests the remarks on lists that limit a rank, and on assumptions without a witness.
-@Tag("integration")
+@Tag("extended")
 class LivenessRemarksTest {
     @ParameterizedTest
     @CsvSource({"bounds.steps.size()", "(bounds.steps.isEmpty() ? 0 : bounds.steps.getLast())"})

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 /// Tests loops whose length is unknown, and the short ones that are unrolled.
 @Tag("integration")
 class LoopProofsTest {
+    @Tag("extended")
     @Test
     void theoremsAboutLoopsAreProved() {
         assertResults(

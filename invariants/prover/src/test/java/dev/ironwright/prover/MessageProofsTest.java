@@ -74,6 +74,7 @@ class MessageProofsTest {
             }
             """;
 
+    @Tag("extended")
     @ParameterizedTest
     @EnumSource(names = {"UNORDERED", "ORDERED_LOSSY"})
     void tokenWithCollectionsIsProvedUnique(Network network) {

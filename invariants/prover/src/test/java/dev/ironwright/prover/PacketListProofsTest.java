@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /// Tests a proof whose lemmas combine quorums with prefixes of the logs in packets.
-@Tag("integration")
+@Tag("extended")
 class PacketListProofsTest {
     @Test
     void viewChangeKeepsCommittedEntries() throws IOException {

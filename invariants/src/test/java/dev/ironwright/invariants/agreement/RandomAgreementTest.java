@@ -49,7 +49,7 @@ class RandomAgreementTest {
                 });
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @NetworksWithoutConnections
     void checkerMatchesReferenceExplorerOnRotatingLargeStateSpaces(Network network) {

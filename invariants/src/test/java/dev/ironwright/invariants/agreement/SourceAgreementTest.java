@@ -47,7 +47,7 @@ import javax.tools.ToolProvider;
 class SourceAgreementTest {
     @TempDir Path folder;
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void checkerMatchesReferenceExplorerOnModelsCompiledFromSource() throws IOException {
         assertAgreement(Sweeps.anchoredRange(0, 30));

@@ -229,7 +229,7 @@ class SuccessorPathsTest {
                                 .toString());
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @EnumSource(names = {"UNORDERED_DUPLICATING", "UNORDERED", "ORDERED"})
     void searchThatBypassesStepCacheMatchesUnoptimizedSearch(Network network) {
@@ -245,7 +245,7 @@ class SuccessorPathsTest {
         assertAtLeast(2, runs, run -> run.paths.contains(Path.DIRECT));
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @EnumSource(names = {"UNORDERED_DUPLICATING", "ORDERED"})
     void switchingStepCacheOnAndOffPreservesResults(Network network) {
@@ -292,7 +292,7 @@ class SuccessorPathsTest {
         assertAtLeast(2, runs, run -> run.paths.contains(expectedPath));
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void searchWithPacketBitsetsMatchesUnoptimizedSearch() {
         assertPacketBitsAgree(Sweeps.anchoredRange(0, SEEDS), SEEDS / 2, 3);

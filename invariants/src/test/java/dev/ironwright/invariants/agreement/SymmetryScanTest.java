@@ -212,6 +212,7 @@ class SymmetryScanTest {
         return Checker.check(instance, plan, new Control(), Progress.Listener.SILENT);
     }
 
+    @Tag("extended")
     @Test
     void symmetricIdiomsAreEstablished() {
         var model = compile(SYMMETRIC);

@@ -147,7 +147,7 @@ class RandomAssumptionsTest {
         compareUnderFairLoss(Sweeps.range(0, 4));
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void verdictMatchesReferenceUnderFairLossOnMoreProtocols() {
         compareUnderFairLoss(Sweeps.range(4, 60));
@@ -158,7 +158,7 @@ class RandomAssumptionsTest {
                 seeds, seed -> new Comparison(new Bounds(seed, Resending.FAIR_LOSS)).compare());
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void verdictMatchesReferenceWhereAssumptionsMatter() {
         var seen = new TreeSet<String>();

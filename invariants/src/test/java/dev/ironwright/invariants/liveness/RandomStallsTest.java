@@ -34,7 +34,7 @@ class RandomStallsTest {
         compare(Sweeps.range(0, 2));
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void everyKindOfClaimGetsRealLassos() {
         compare(Sweeps.anchoredRange(0, 25));

@@ -38,7 +38,7 @@ class ScenarioWriterTest {
     }
 
     /// Covers crashes, partitions and clock ticks.
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @EnumSource
     void writtenScenarioWithFaultsReplaysToTheSameTrace(Network network) {

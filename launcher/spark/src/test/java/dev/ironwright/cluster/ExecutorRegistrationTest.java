@@ -3,6 +3,7 @@ package dev.ironwright.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.apache.spark.SparkConf;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+@Tag("extended")
 class ExecutorRegistrationTest {
 
     /// Executors with two cores each register at the given seconds.

@@ -14,6 +14,7 @@ import org.apache.hadoop.fs.Options;
 import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.util.Progressable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import java.util.EnumSet;
 import java.util.List;
 
 /// Tests syncing and replacing files on a file system other than HDFS.
+@Tag("extended")
 class HadoopDurabilityTest {
 
     private static final List<String> OPERATIONS = new ArrayList<>();

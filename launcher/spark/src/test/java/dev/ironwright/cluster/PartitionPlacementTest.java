@@ -3,6 +3,7 @@ package dev.ironwright.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
+@Tag("extended")
 class PartitionPlacementTest {
 
     private static final SparkExecutor SMALL = new SparkExecutor("0", "a", 1);

@@ -12,6 +12,7 @@ import dev.ironwright.explorer.checkpoint.CheckpointFolder;
 import dev.ironwright.explorer.cluster.CheckpointLocations;
 import dev.ironwright.launcher.Main;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /// Tests checkpoints at a Hadoop URL through the command line.
+@Tag("extended")
 class RemoteCheckpointTest {
 
     @TempDir Path folder;

@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /// Tests that a Spark search matches a single-process search, and survives the loss of a
 /// worker.
+@Tag("extended")
 class SparkClusterTest {
 
     /// A worker is killed while the first level of at least this depth is being expanded.

@@ -23,7 +23,7 @@ import javax.tools.ToolProvider;
 
 /// A dead reference in a library's Javadoc fails the release build. The lint tier cannot find it,
 /// because javac ignores the references in Markdown comments when it runs inside Maven.
-@Tag("integration")
+@Tag("extended")
 class JavadocTest {
 
     private static final List<String> LIBRARY_FOLDERS =

@@ -79,7 +79,7 @@ class ExpectedJsonTest {
     }
 
     /// Without a budget of states, the trial would run only on a slow machine.
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void jsonOfAStoppedSearchHasAForecastAndASymbolicTrial() throws IOException {
         var command = "check two-phase-commit --set resourceManagers=4 --max-states 500";
@@ -178,7 +178,7 @@ class ExpectedJsonTest {
     }
 
     /// It has no golden file, because it lists every exported file and proof obligation.
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void jsonOfAnExportConformsToItsSchema() {
         var output = run("generate lock --set hosts=2 --out TMP/lock --workers 1 --format json");

@@ -28,7 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /// Follows `docs/operations.md`, with the application and each client in its own process.
-@Tag("integration")
+@Tag("extended")
 class ChangingAModelGuideTest {
 
     private final List<Process> processes = new CopyOnWriteArrayList<>();

@@ -84,6 +84,7 @@ class ClientBoundaryTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void repliesToClientsCountAsReceived() throws IOException {
         var file = Files.writeString(folder.resolve("Bank.java"), BankCluster.source());
@@ -92,6 +93,7 @@ class ClientBoundaryTest {
         assertFalse(check.toString().contains("never received"), check::toString);
     }
 
+    @Tag("extended")
     @Test
     void overflowFailsOnlyItsRequest() throws Exception {
         // The client resends a request whose reply is slow, so a duplicate must not add again.
@@ -150,6 +152,7 @@ class ClientBoundaryTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void replicatedRequestThatThrowsStopsNoServerAndSurvivesAReplay() throws Exception {
         try (var cluster = new SteppedCluster(folder, code, 3)) {
@@ -182,6 +185,7 @@ class ClientBoundaryTest {
         }
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource({"UNORDERED_DUPLICATING, 5", "ORDERED, 0"})
     void peerMessageThatThrowsCountsAsNotReceived(String network, String followerTotal)
@@ -201,6 +205,7 @@ class ClientBoundaryTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void actionThatThrowsMakesItsServerUnhealthy() throws Exception {
         try (var cluster = new BankCluster(code, folder, 1)) {
@@ -213,6 +218,7 @@ class ClientBoundaryTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void typedRequestsHaveATextForm() throws Exception {
         try (var cluster = new BankCluster(code, folder, 1)) {
@@ -240,6 +246,7 @@ class ClientBoundaryTest {
         }
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -261,6 +268,7 @@ class ClientBoundaryTest {
         assertTrue(notice.contains(explanation), notice);
     }
 
+    @Tag("extended")
     @Test
     void reportEndsWithTheReasonWhyClientsHaveNoServer() throws IOException {
         var source =
@@ -272,6 +280,7 @@ class ClientBoundaryTest {
         assertTrue(report.endsWith("the request number, under one name."), report);
     }
 
+    @Tag("extended")
     @Test
     void unansweredRequestNamesTheActionsWithoutATrigger() throws IOException {
         var source = BankCluster.source().replace("new Total(in.message().id(),", "new Total(0,");
@@ -281,6 +290,7 @@ class ClientBoundaryTest {
         assertTrue(report.contains("whenever they are enabled: Apply, Promote."), report);
     }
 
+    @Tag("extended")
     @Test
     void modelWithTypedClientsIsExportedAsProved() throws IOException {
         var source =

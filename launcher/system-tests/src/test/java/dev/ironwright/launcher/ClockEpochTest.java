@@ -36,7 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Tests the end of the servers' ticks, and the upgrade that continues after it.
-@Tag("integration")
+@Tag("extended")
 class ClockEpochTest {
 
     /// The end for a cluster that is created in 2027.

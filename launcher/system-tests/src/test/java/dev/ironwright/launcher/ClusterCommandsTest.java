@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
-@Tag("integration")
+@Tag("extended")
 class ClusterCommandsTest {
 
     @TempDir private Path folder;

@@ -132,7 +132,7 @@ class CommandMatrixTest {
         return ModelCorpus.entries().stream().filter(it -> names.matcher(it.name()).find());
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @MethodSource("slice")
     void everyCommandRunsOnLabStarterCodeOrRejectsItAsDocumented(Entry model) throws IOException {
@@ -146,7 +146,7 @@ class CommandMatrixTest {
         assertEveryCommandHandles(model);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void serversOfARoleNamedClientConnectToTheOthers() throws IOException {
         var session = new ModelSession("single-copy-register", folder);

@@ -154,6 +154,7 @@ class EmbeddedShutdownTest {
         }
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource({
         "no hook, 143, 5",

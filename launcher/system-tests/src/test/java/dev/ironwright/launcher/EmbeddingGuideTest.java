@@ -27,7 +27,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.regex.Pattern;
 
 /// Follows `docs/applications.md`, and runs its application as three processes.
-@Tag("integration")
+@Tag("extended")
 class EmbeddingGuideTest {
 
     private static final Path ROOT = Path.of(System.getProperty("tests.root"));

@@ -58,7 +58,7 @@ class ExplanationCoverageTest {
         return Seeds.share(0, 100);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(
             strings = {"paxos:forgets-vote", "lock:keeps-the-lock", "raft", "peterson", "die-hard"})
@@ -73,7 +73,7 @@ class ExplanationCoverageTest {
         assertExplained(Loader.load(name));
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void randomSourceIsExplained(int seed) {
@@ -135,7 +135,7 @@ class ExplanationCoverageTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(strings = {"paxos", "raft"})
     void everyStepHasAPathInTheGeneratedCode(String name) {

@@ -125,6 +125,7 @@ class ExportedClaimsTest {
         assertTrue(run.out().contains("Ask reads a real clock"), run::toString);
     }
 
+    @Tag("extended")
     @Test
     void remainderByTheNumberOfHostsIsProvedToNameAHost() throws IOException {
         var source =
@@ -237,6 +238,7 @@ class ExportedClaimsTest {
         assertTrue(readme().contains("| no: " + gap + " |"), readme());
     }
 
+    @Tag("extended")
     @Test
     void exportWithoutServersCoversNoneButMeetsTheRequirement() throws IOException {
         var source = MODEL.replaceAll("record Open.*|\\.send[^;]*|(?s)record Obey[^/]*", "");
@@ -384,6 +386,7 @@ class ExportedClaimsTest {
         assertTrue(run.out().contains("may affect Valid"), run::toString);
     }
 
+    @Tag("extended")
     @Test
     void acceptedDoubtNeitherFailsTheRequirementNorLeavesTheReport() throws IOException {
         var source = MODEL + claim("", "false").replace("Other", "Valid");
@@ -398,6 +401,7 @@ class ExportedClaimsTest {
         assertTrue(readme().contains("**In doubt.**"), readme());
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -479,6 +483,7 @@ class ExportedClaimsTest {
         assertTrue(readme.contains("weak fairness of Ask"), readme);
     }
 
+    @Tag("extended")
     @Test
     void livenessTheoremsOfAProofOnlyInterfaceAreListed() throws IOException {
         var source =
@@ -504,6 +509,7 @@ class ExportedClaimsTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void manyClaimsAreSummarizedInTheReadmeAndListedInTheirOwnFile() throws IOException {
         var claim =

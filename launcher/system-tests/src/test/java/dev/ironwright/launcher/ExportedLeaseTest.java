@@ -46,7 +46,7 @@ class ExportedLeaseTest {
     }
 
     @Test
-    @Tag("integration")
+    @Tag("extended")
     void conditionFollowsTheConfigurationUntilTheClockIsEdited() throws IOException {
         var condition = "every server's system clock has always been within %s ms of true time";
         var run = generate(lease(), "--require", "proved");
@@ -107,7 +107,7 @@ class ExportedLeaseTest {
     }
 
     @Test
-    @Tag("integration")
+    @Tag("extended")
     void missingServersAreExplained() throws IOException {
         assertGap(
                 "Request has no timer to configure",

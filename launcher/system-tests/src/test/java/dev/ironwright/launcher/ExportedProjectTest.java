@@ -183,6 +183,7 @@ class ExportedProjectTest {
         assertContains(read("README.md"), "Then a server stopped or an action threw");
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(strings = {"self.log + self.log", "self.log.equals(\"x\") ? \"y\" : \"x\""})
     void growingOrBusyServerEndsTheSimulationWithAWarning(String nextLog) throws IOException {
@@ -191,6 +192,7 @@ class ExportedProjectTest {
         assertContains(json.get("warnings").toString(), "without pause: Grow");
     }
 
+    @Tag("extended")
     @Test
     void likelyFaultActionIsAWarningUntilItIsMarked() throws IOException {
         var source = withAction("\"x\"").replace("record Grow", "record Crash");
@@ -208,6 +210,7 @@ class ExportedProjectTest {
         assertContains(read("README.md"), "fault actions: `Crash`");
     }
 
+    @Tag("extended")
     @Test
     void unansweredRequestIsAWarning() throws IOException {
         var source = MODEL.replace("in.message().id(), self.value", "0, self.value");
@@ -217,6 +220,7 @@ class ExportedProjectTest {
         assertFalse(read(TEST).contains("answered"));
     }
 
+    @Tag("extended")
     @Test
     void namesSurviveLaterExportsAndAChangedPackageIsAWarning() throws IOException {
         var first = generate(MODEL, "--package", "com.acme.kv", "--coordinates", "com.acme:kv:2");
@@ -241,6 +245,7 @@ class ExportedProjectTest {
         assertContains(read("pom.xml"), "<artifactId>kv<", ">store.StoreServer<");
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -259,6 +264,7 @@ class ExportedProjectTest {
         assertContains(run.unwrappedErr(), "invalid value for " + option.replace("=", ": "));
     }
 
+    @Tag("extended")
     @Test
     void usersGitignoreInAnEarlierExportIsKept() throws IOException {
         assertEquals(0, generate(MODEL).exit());
@@ -271,6 +277,7 @@ class ExportedProjectTest {
         assertEquals("mine", read(".gitignore"));
     }
 
+    @Tag("extended")
     @Test
     void exceptionNamesItsPacketAndItsLineEvenBeyondTheBounds() throws IOException {
         var source =
@@ -291,6 +298,7 @@ class ExportedProjectTest {
         assertContains(check.out(), "action: Write received Put[id=1, value=7] from caller0");
     }
 
+    @Tag("extended")
     @Test
     void exportHasAMavenWrapperUnlessTheUserHasAddedOne() throws IOException {
         assertEquals(0, generate(MODEL).exit());
@@ -307,6 +315,7 @@ class ExportedProjectTest {
         assertEquals("mine", read("mvnw"));
     }
 
+    @Tag("extended")
     @Test
     void sampleWithoutClientsIsADemonstrationAndIncludesItsModel() throws IOException {
         var run = Run.of("generate", "lock", "--out", project().toString());
@@ -316,6 +325,7 @@ class ExportedProjectTest {
         assertContains(read("model-sources/dev/ironwright/samples/lock/Lock.java"), "class Lock");
     }
 
+    @Tag("extended")
     @Test
     void requestThatTheModelNeverSendsIsNamed() throws IOException {
         var run = generate(MODEL.replace("self.id == 2", "self.id == 1"), "--no-simulation");

@@ -41,7 +41,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /// Simulates faults of one server, client or request, which must not spread to the others.
-@Tag("integration")
+@Tag("extended")
 class FaultIsolationTest {
 
     private static final List<HostName> PAIR =

@@ -189,6 +189,7 @@ class FaultyStateMachinesTest {
         cluster.kill();
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(strings = {"modify", "share"})
     void mutableMachineIsReportedAtOnceSurvivesACrashAndCanBeReplaced(String request)
@@ -221,6 +222,7 @@ class FaultyStateMachinesTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void correctMachineIsNotReported() throws IOException {
         try (var cluster = start(correct, 3)) {
@@ -273,6 +275,7 @@ class FaultyStateMachinesTest {
         return cluster;
     }
 
+    @Tag("extended")
     @Test
     void mutableMachineIsTransferred() throws IOException {
         try (var cluster = startWithLaggingReplica(mutable)) {
@@ -284,6 +287,7 @@ class FaultyStateMachinesTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void incompleteStateIsNotTransferredUntilTheMachineIsCorrected() throws IOException {
         try (var cluster = startWithLaggingReplica(lossy)) {
@@ -299,6 +303,7 @@ class FaultyStateMachinesTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void machineOfAUsersModelIsProtectedToo() throws IOException {
         var model = Files.writeString(cache.resolve("Desk.java"), DESK);
@@ -317,6 +322,7 @@ class FaultyStateMachinesTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void localRunPrintsTheWarning() throws IOException {
         var source = CORRECT.replace("\"\" + count;", "null;");
@@ -332,6 +338,7 @@ class FaultyStateMachinesTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void mutableMachineIsBackedUp() throws Exception {
         var backup = folder.resolve("backup").toString();
@@ -347,6 +354,7 @@ class FaultyStateMachinesTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void backupOfAnIncompleteStateFails() throws Exception {
         var backup = folder.resolve("backup");

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /// Servers accept the messages that a conversation forwards, but not those of their peers.
-@Tag("integration")
+@Tag("extended")
 class ForwardedRequestsTest {
 
     private static final String MODEL =

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Simulates a full disk by running commands under a file size limit.
-@Tag("integration")
+@Tag("extended")
 class FullDiskTest {
 
     /// The shell counts this limit in blocks of 512 or 1024 bytes.

@@ -65,6 +65,7 @@ class HaltedServiceTest {
         return folder.resolve("replica" + server).resolve("halted");
     }
 
+    @Tag("extended")
     @Test
     void correctedCodeExecutesTheRequestOnceAllMembersRunIt() throws IOException {
         try (var cluster = startWithTotal()) {
@@ -118,6 +119,7 @@ class HaltedServiceTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void killedServersNeedTheMarkAndOneStartOfThePreviousCode() throws IOException {
         try (var cluster = startWithTotal()) {

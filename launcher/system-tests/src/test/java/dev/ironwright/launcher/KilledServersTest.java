@@ -159,7 +159,7 @@ class KilledServersTest {
     }
 
     /// The state is larger than the frame limit for other messages.
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void restartedServerCatchesUpWithALargeState() throws Exception {
         assertRestartedServerCatchesUp(3, 900_000);

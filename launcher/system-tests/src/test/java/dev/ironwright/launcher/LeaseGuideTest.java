@@ -38,7 +38,7 @@ class LeaseGuideTest {
 
     @TempDir private Path folder;
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void leaseIsCorrectedProvedAndHandedOver() throws Exception {
         var guide = readGuide();

@@ -91,7 +91,7 @@ class LeaseServersTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("integration")
+    @Tag("extended")
     void pastJumpHasNoLastingEffect(boolean isControl) {
         var run = new LeaseRun(isControl ? control : exported, 1, Faults.NONE);
         run.run(2000);
@@ -110,7 +110,7 @@ class LeaseServersTest {
 
     @ParameterizedTest
     @CsvSource({"100, false", "150, true"})
-    @Tag("integration")
+    @Tag("extended")
     void statedErrorIsSafeButALargerOneIsNot(int errorMillis, boolean overlaps) {
         var run = new LeaseRun(exported, 1, Faults.NONE);
         run.setClockError(ARBITER, errorMillis);
@@ -125,7 +125,7 @@ class LeaseServersTest {
     }
 
     @Test
-    @Tag("integration")
+    @Tag("extended")
     void simulatedClockJumpsStayWithinTheSkew() {
         var run = new LeaseRun(exported, 1, new Faults(0, 0, false, 0, 0, 0, 0, 50, Flaw.NONE));
         run.run(1000);
@@ -141,7 +141,7 @@ class LeaseServersTest {
     }
 
     @Test
-    @Tag("integration")
+    @Tag("extended")
     void journalThatIsAheadReplaysAndWaitsForTheSystemClock(@TempDir Path data) throws IOException {
         assertEquals(control.codeDigest(), exported.codeDigest());
         try (var cluster = new SteppedCluster(data, control, LeaseRun.SERVERS, 1)) {
@@ -161,7 +161,7 @@ class LeaseServersTest {
     }
 
     @Test
-    @Tag("integration")
+    @Tag("extended")
     void serversOfDifferentYearsAgreeOnAnEpoch(@TempDir Path data) throws IOException {
         try (var cluster = new SteppedCluster(data, exported, LeaseRun.SERVERS, 1)) {
             cluster.now = Instant.parse("2040-12-31T23:59:59Z").toEpochMilli();
@@ -188,7 +188,7 @@ class LeaseServersTest {
     }
 
     @Test
-    @Tag("integration")
+    @Tag("extended")
     void operatorResetsAWrongTimeThatWasRead(@TempDir Path data) throws IOException {
         try (var cluster = new SteppedCluster(data, exported, LeaseRun.SERVERS, 1)) {
             long slipMillis = Duration.ofDays(1000).toMillis();
@@ -217,7 +217,7 @@ class LeaseServersTest {
     }
 
     @Test
-    @Tag("integration")
+    @Tag("extended")
     void leaseIsGrantedAgainInALaterEpoch(@TempDir Path data) throws IOException {
         var next =
                 compile(

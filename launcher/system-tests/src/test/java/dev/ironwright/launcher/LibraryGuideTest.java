@@ -175,6 +175,7 @@ class LibraryGuideTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void guideShowsTheTemplate() throws IOException {
         var guide = guide();
@@ -194,6 +195,7 @@ class LibraryGuideTest {
                                 "iron-rsl/src/main/runtime/dev/ironwright/runtime/service")));
     }
 
+    @Tag("extended")
     @Test
     void serviceSurvivesAKilledLeaderACrashAndAnUpgrade() throws Exception {
         configure("", 3);
@@ -354,6 +356,7 @@ class LibraryGuideTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void existingMachinesKeepTheirDataBesideAnotherService() throws Exception {
         configure("tally", 3);

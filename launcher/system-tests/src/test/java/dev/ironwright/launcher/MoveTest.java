@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Moves running services to other servers, and restores backups with another number of servers.
-@Tag("integration")
+@Tag("extended")
 class MoveTest {
     @TempDir private Path folder;
 

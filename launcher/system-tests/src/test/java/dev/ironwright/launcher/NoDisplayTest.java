@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-@Tag("integration")
+@Tag("extended")
 @EnabledOnOs(OS.LINUX)
 class NoDisplayTest {
 

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// Operates a protocol that has ordered links and a spare, and needs no majority.
-@Tag("integration")
+@Tag("extended")
 class PrimaryBackupTest {
 
     private static final String MIRROR =

@@ -48,7 +48,7 @@ class ReconfigurationSimulationTest {
     }
 
     @ParameterizedTest
-    @Tag("integration")
+    @Tag("extended")
     @CsvSource({
         "EXECUTES_AFTER_SEAL, a write was lost",
         "ADOPTS_REHEARSAL, a write was lost",

@@ -81,6 +81,7 @@ class RedisServicesTest {
         exerciseLibraries();
     }
 
+    @Tag("extended")
     @Test
     void raftServiceStoresBinaryValuesThroughTheRedisProtocol() throws Exception {
         code = GeneratedSamples.code("raft-service");
@@ -88,6 +89,7 @@ class RedisServicesTest {
         exerciseLibraries();
     }
 
+    @Tag("extended")
     @Test
     void ironKvKeepsBinaryValuesWhenAKeyRangeMovesToAnotherHost() throws Exception {
         code = GeneratedSamples.code("iron-kv");
@@ -101,6 +103,7 @@ class RedisServicesTest {
         assertEquals(":2\r\n:13\r\n:2\r\n", exchange("INCR 8\nINCR 9\nDEL 8 9 10\n"));
     }
 
+    @Tag("extended")
     @Test
     void ironKvServesAClientWithStaleRoutesWhileTheFirstHostIsDown() throws Exception {
         code = GeneratedSamples.code("iron-kv");
@@ -169,6 +172,7 @@ class RedisServicesTest {
                 exchange(commands.toString()).split("\r\n", -1));
     }
 
+    @Tag("extended")
     @Test
     void fullStoreRejectsWholeCommandsUntilAKeyIsDeleted() throws Exception {
         code = GeneratedSamples.code("raft-service");
@@ -179,6 +183,7 @@ class RedisServicesTest {
         assertEquals("+OK -OOM :0 :1 -OOM :1 +OK ", replies.replaceAll("( .*)?\r\n", " "));
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void stoppingServerAnswersItsCommandOrReportsAnUnknownOutcome(boolean hasQuorum)

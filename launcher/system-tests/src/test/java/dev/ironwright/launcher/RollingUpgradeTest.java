@@ -31,7 +31,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Replaces the machine of a running service with a log entry.
-@Tag("integration")
+@Tag("extended")
 class RollingUpgradeTest {
     @TempDir private Path folder;
     private ServiceCluster cluster;

@@ -23,6 +23,7 @@ class RunCommandTest {
 
     @TempDir Path folder;
 
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -53,6 +54,7 @@ class RunCommandTest {
         assertEquals(151, run.exit(), err);
     }
 
+    @Tag("extended")
     @Test
     void invalidDefaultRequestIsTracedToItsOption() {
         var model = Path.of(System.getProperty("tests.root"), "samples/tutorial/Tickets.java");
@@ -97,6 +99,7 @@ class RunCommandTest {
         assertEquals(0, run.exit());
     }
 
+    @Tag("extended")
     @Test
     void pipedRequestIsAnsweredBeforeTheClusterQuits() throws Exception {
         var launched = CommandProcess.of(List.of("run", "iron-rsl", "--local", "3"));
@@ -108,6 +111,7 @@ class RunCommandTest {
         assertEquals(0, run.exit());
     }
 
+    @Tag("extended")
     @Test
     void durableServerLogsASendToItselfWithoutOtherOutput() throws Exception {
         var source =
@@ -157,6 +161,7 @@ class RunCommandTest {
     }
 
     /// The servers must exit even if the launcher is killed.
+    @Tag("extended")
     @Test
     void serversExitWhenTheLauncherExits() throws Exception {
         var launched =
@@ -180,6 +185,7 @@ class RunCommandTest {
         assertEquals(0, Run.of("conform", folder.toString()).exit());
     }
 
+    @Tag("extended")
     @Test
     void invalidRequestIsRejectedBeforeAnyServerStarts() {
         var model = Path.of(System.getProperty("tests.root"), "samples/tutorial/Tickets.java");

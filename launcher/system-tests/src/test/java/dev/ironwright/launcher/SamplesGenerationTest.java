@@ -163,7 +163,7 @@ class SamplesGenerationTest {
         assertEquals(project.actions().size(), proof.obligationsOf(CodeProof.Kind.ACTION).size());
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(
             strings = {"lock", "paxos", "raft", "sharding", "two-phase-commit", "view-changes"})
@@ -189,7 +189,7 @@ class SamplesGenerationTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @MethodSource("large")
     void generatedCodeMatchesEveryTransitionOfAPartialSearch(String name) {
@@ -226,7 +226,7 @@ class SamplesGenerationTest {
     }
 
     /// The generated tests are compiled too.
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void generatedCodeHasNoWarnings() {
         var classes = new HashMap<String, byte[]>();
@@ -246,7 +246,7 @@ class SamplesGenerationTest {
 
     /// Hosts run at random and are repeatedly restored from their saved state. A twin that is
     /// never restored must produce the same output from the same input.
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @MethodSource("all")
     void generatedHostsResumeFromTheirSavedState(String name) throws IOException {
@@ -334,7 +334,7 @@ class SamplesGenerationTest {
         assertTrue(rejection.getMessage().contains(": action "), rejection::getMessage);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void codeGenerationSucceedsForExactlyTheSamplesThatThisTestCovers() {
         for (var entry : Library.builtIn().entries()) {

@@ -44,7 +44,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /// Tests the servers of a model over connections against the rules of that network.
-@Tag("integration")
+@Tag("extended")
 class ServerConnectionsTest {
 
     /// Each node numbers its packets to each peer, and sends one more after each reset. Once all is

@@ -25,7 +25,7 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /// Tests the quota and the stack of an application's state machine.
-@Tag("integration")
+@Tag("extended")
 class ServiceLimitsTest {
 
     /// Appends a text of the given length, or removes one for -1. It replies with their number.

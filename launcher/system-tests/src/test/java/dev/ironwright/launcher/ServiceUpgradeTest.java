@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 
 /// Upgrades a typed service, rolls it back, and inspects it as an operator would.
-@Tag("integration")
+@Tag("extended")
 class ServiceUpgradeTest {
 
     private static final Dollars DOLLARS = new Dollars(0);

@@ -215,6 +215,7 @@ class SimulatedServicesTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void raftIsLinearizableDuringMembershipChanges() {
         for (long seed = 0; seed < 40; seed++) {
@@ -245,6 +246,7 @@ class SimulatedServicesTest {
     }
 
     /// An acknowledged write must be on disk.
+    @Tag("extended")
     @Test
     void simulationDetectsAReplyBeforeTheDiskWrite() {
         var failure =

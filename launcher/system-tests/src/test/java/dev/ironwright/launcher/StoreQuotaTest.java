@@ -84,6 +84,7 @@ class StoreQuotaTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void defaultQuotaFitsSmallHeapsAndAStateTransfer() throws IOException {
         var code = GeneratedSamples.code("raft-service");
@@ -95,6 +96,7 @@ class StoreQuotaTest {
                                         .get("maxStoreBytes")));
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource({"raft-service, bufferBytes", "iron-rsl, maxLogBytes", "iron-rsl, maxQueueBytes"})
     void defaultLimitOfTheLogFollowsTheHeap(String service, String name) throws IOException {
@@ -129,6 +131,7 @@ class StoreQuotaTest {
         }
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource({"iron-rsl, %d=%s", "raft-service, put %d %s", "iron-kv, %d=%s"})
     void storeThatFillsWhileRunningIsReportedInTheLogAndMetrics(String service, String put)
@@ -163,6 +166,7 @@ class StoreQuotaTest {
         }
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource({"iron-rsl, %d=%s, 3931", "raft-service, put %d %s, 3931", "iron-kv, %d=%s, 3928"})
     void fullStoreIsReportedAtStartUpAndInHealth(String service, String put, long size)
@@ -207,6 +211,7 @@ class StoreQuotaTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void lockRecipeSurvivesDelayedCommandsUnlikeSetNx() {
         var model =

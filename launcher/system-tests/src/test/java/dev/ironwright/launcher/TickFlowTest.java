@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Tests what an export derives from the flow of ticks through a model.
-@Tag("integration")
+@Tag("extended")
 class TickFlowTest {
 
     /// @param statements compute the end of a lease, `until`

@@ -60,6 +60,7 @@ class TimedServersTest {
                 .replaceAll("@Triggered\\([^)]*\\)", "@Triggered(Trigger.MANUAL)");
     }
 
+    @Tag("extended")
     @Test
     void idleClusterKeepsItsLeaderAndReplacesAStoppedOne() throws IOException {
         var code = timedCode();
@@ -125,6 +126,7 @@ class TimedServersTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void timerThatOnlyANameSelectsIsNamedInAWarning() throws IOException {
         var source =
@@ -151,6 +153,7 @@ class TimedServersTest {
                 List.of(), ServerTrial.timerWarnings(sample, Loader.load("raft-election").model()));
     }
 
+    @Tag("extended")
     @Test
     @Timeout(600)
     void busyServersAreNamedInAWarningAndStillRespond() throws Exception {
@@ -192,6 +195,7 @@ class TimedServersTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void configurationSetsKnownTimersOnly() throws Exception {
         var code = timedCode();
@@ -216,6 +220,7 @@ class TimedServersTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void timerSettingsOnAnActionWithoutATimerAreRejected() throws IOException {
         var source =

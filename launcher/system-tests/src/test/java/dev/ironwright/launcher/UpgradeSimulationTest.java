@@ -46,6 +46,14 @@ class UpgradeSimulationTest {
     }
 
     @Test
+    void acknowledgedResultsSurviveWithAFewSeeds() throws IOException {
+        for (int seed = 25; seed < 28; seed++) {
+            var _ = simulate(Seeds.random(seed), UpgradeSimulation.Fault.NONE);
+        }
+    }
+
+    @Tag("extended")
+    @Test
     void acknowledgedResultsSurviveEveryKindOfEvent() throws IOException {
         var events = EnumSet.noneOf(UpgradeSimulation.Event.class);
         for (int seed = 0; seed < 25; seed++) {
@@ -62,6 +70,7 @@ class UpgradeSimulationTest {
         }
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void simulationFindsAMissingCheck(UpgradeSimulation.Fault fault) {

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Runs a [WindowsSession] under the [WindowsRules]. It needs two JVMs, because the window can
 /// start only once in each.
-@Tag("integration")
+@Tag("extended")
 @EnabledOnOs(OS.LINUX)
 class WindowsRulesTest {
 

@@ -29,7 +29,7 @@ class ServerProcessesTest {
 
     @TempDir Path folder;
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void killedServerRespondsAfterRestart() throws Exception {
         try (var servers = start(Map.of());
@@ -47,7 +47,7 @@ class ServerProcessesTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void closeShutsServersDownCleanly() throws Exception {
         var servers = start(Map.of());
@@ -63,7 +63,7 @@ class ServerProcessesTest {
     }
 
     /// A server's input closes when its parent process is killed.
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void childServerExitsWhenItsStandardInputCloses() throws Exception {
         try (var servers = start(Map.of())) {

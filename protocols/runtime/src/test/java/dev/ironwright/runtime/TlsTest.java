@@ -190,6 +190,7 @@ final class TlsTest {
                 error.getMessage());
     }
 
+    @Tag("extended")
     @Test
     void siblingClientsSharingAnIoThreadExchangeLargeMessagesOverTls() throws Exception {
         try (var cluster = cluster()) {

@@ -25,7 +25,7 @@ import java.util.Optional;
 
 /// Under the round-robin scheduler, a host receives only in its turn. Without `fairLoss`, the
 /// network may lose every copy of a message between those turns.
-@Tag("integration")
+@Tag("extended")
 class BusyReceiverTest {
 
     @Test

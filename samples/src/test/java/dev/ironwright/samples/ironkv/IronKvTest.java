@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Checks IronKV's state counts under several bounds, and that every feature is exercised.
-@Tag("integration")
+@Tag("extended")
 class IronKvTest {
 
     @Test

@@ -72,7 +72,7 @@ class IronRslTest {
     }
 
     /// A lemma fails no later than the refinement, so only the refinement is checked here.
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource(
             textBlock =
@@ -90,7 +90,7 @@ class IronRslTest {
         assertEquals(length, violated.trace().length());
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(strings = {"reverses-batch", "forgets-the-state", "wrong-client"})
     void seededBugSendsAReplyThatTheSpecificationForbids(String bug) {

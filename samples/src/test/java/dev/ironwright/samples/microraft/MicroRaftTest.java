@@ -37,7 +37,7 @@ class MicroRaftTest {
         ProtocolCheck.assertHolds(new Election(), new Bounds(servers, 2, terms, 1, ALL));
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void microRaftFollowsTheModelInTheFirstTerm() {
         var coverage = check(new Bounds(2, 2, 1, 1, ALL), MemoryStore::new).run();
@@ -66,7 +66,7 @@ class MicroRaftTest {
     }
 
     @Test
-    @Tag("integration")
+    @Tag("extended")
     void aStoreThatForgetsItsVoteIsDetected() {
         class ForgetfulStore extends MemoryStore {
             @Override

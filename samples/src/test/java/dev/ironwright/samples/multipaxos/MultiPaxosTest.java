@@ -68,7 +68,7 @@ class MultiPaxosTest {
     }
 
     /// Checks only the main claim, because a lemma would be violated first.
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource(
             textBlock =

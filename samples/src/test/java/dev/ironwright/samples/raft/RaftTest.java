@@ -79,7 +79,7 @@ class RaftTest {
     }
 
     /// Checks only the main claim, because a lemma would be violated first.
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource(
             textBlock =

@@ -26,7 +26,7 @@ import java.util.Optional;
 
 /// Checks Viewstamped Replication exhaustively, and reproduces a known bug in the published
 /// protocol.
-@Tag("integration")
+@Tag("extended")
 class ViewstampedReplicationTest {
 
     @ParameterizedTest

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 
 /// Tests that the Branches list, which reuses its cells, stays correct while the tree changes.
-@Tag("integration")
+@Tag("extended")
 class BranchListWindowTest {
 
     @Test

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Checks what the window shows, and which commands it accepts, while work is running.
-@Tag("integration")
+@Tag("extended")
 class BusyWindowTest {
     @Test
     void commandDuringARunWaitsForItAndOneUndoRevertsHealAndDeliver() {

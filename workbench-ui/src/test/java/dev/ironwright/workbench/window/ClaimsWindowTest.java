@@ -107,6 +107,7 @@ class ClaimsWindowTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void unreachedGoalShowsTheDisabledActionAndClosestTrace(@TempDir Path folder)
             throws IOException {
@@ -154,6 +155,7 @@ class ClaimsWindowTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void invalidLivenessProofIsMarkedBrokenAndItsStepsAreShown() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
@@ -172,6 +174,7 @@ class ClaimsWindowTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void failedInductionCheckShowsItsCounterexample() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -202,6 +205,7 @@ class ClaimsWindowTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void inferredLemmasAreShownAndCanBeInsertedIntoTheSource(@TempDir Path folder)
             throws IOException {
@@ -234,6 +238,7 @@ class ClaimsWindowTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void claimThatHoldsByAssumptionNamesIt(@TempDir Path folder) throws IOException {
         var file = Files.writeString(folder.resolve("Payment.java"), Payments.ASSUMING);

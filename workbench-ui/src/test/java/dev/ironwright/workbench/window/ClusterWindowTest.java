@@ -71,6 +71,7 @@ class ClusterWindowTest {
     }
 
     /// In the last line of these stored logs, a host fails to take the lock.
+    @Tag("extended")
     @Test
     void conformanceMismatchInStepLogsOpensAsATrace() throws URISyntaxException {
         var logs = Path.of(ClusterWindowTest.class.getResource("wrong-steps").toURI());

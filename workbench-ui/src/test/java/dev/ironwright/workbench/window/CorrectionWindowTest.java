@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// Finds the faulty line of a published bug in its generated code.
-@Tag("integration")
+@Tag("extended")
 class CorrectionWindowTest {
     private static DisplayedTrace replay(String scenarioPath) throws IOException {
         var resource =

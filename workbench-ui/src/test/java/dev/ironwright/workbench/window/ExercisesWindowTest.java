@@ -23,7 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Tests the student exercises: scenario quiz questions and manual bug hunts.
-@Tag("integration")
+@Tag("extended")
 class ExercisesWindowTest {
 
     private static final String QUIZ =

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 
 /// Tests the values in the code of the Explore page.
-@Tag("integration")
+@Tag("extended")
 class ExplanationWindowTest {
     private static final String LAMP =
             """

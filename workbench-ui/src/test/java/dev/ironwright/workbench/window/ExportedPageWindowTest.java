@@ -23,7 +23,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /// Tests that an exported page describes one version of the model.
-@Tag("integration")
+@Tag("extended")
 class ExportedPageWindowTest {
 
     private static final String MODEL =

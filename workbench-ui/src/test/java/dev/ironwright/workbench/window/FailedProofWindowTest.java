@@ -174,7 +174,7 @@ class FailedProofWindowTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void suggestionsStayUntilAllAreInserted() throws IOException {
         try (var window = open(MODEL, "")) {
@@ -217,7 +217,7 @@ class FailedProofWindowTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void composedProofShowsEachOpenLemmaAndThenItsOutline() throws IOException {
         var lemmas =
@@ -266,7 +266,7 @@ class FailedProofWindowTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void exportRepeatsOnlyAProofThatReusedAnswers() throws IOException, InterruptedException {
         try (var window = open(MODEL, LOCKED + TIMED)) {
@@ -288,7 +288,7 @@ class FailedProofWindowTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void livenessFailsAloneAndItsProofSurvivesARestartButNotAnEdit()
             throws IOException, InterruptedException {
@@ -395,7 +395,7 @@ class FailedProofWindowTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void proofContinuesAfterASaveAndCountsOnlyForItsOwnVersion() throws IOException {
         var model = Files.writeString(folder.resolve("Oven.java"), MODEL);

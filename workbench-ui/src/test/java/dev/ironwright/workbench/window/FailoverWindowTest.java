@@ -96,7 +96,7 @@ class FailoverWindowTest {
                 rows -> rows.size() == 1 && rows.getFirst().status().verdict() == verdict);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void clusterPageShowsTheNewLeaderAndHidesHeartbeats() throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
@@ -132,7 +132,7 @@ class FailoverWindowTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void clusterPageWarnsOfATimerThatOnlyANameSelects() throws IOException {
         var file = Path.of(correctedModel());

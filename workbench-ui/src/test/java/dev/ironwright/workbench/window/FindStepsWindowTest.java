@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests finding a trace's steps by number, text and changed field.
-@Tag("integration")
+@Tag("extended")
 class FindStepsWindowTest {
 
     @Test

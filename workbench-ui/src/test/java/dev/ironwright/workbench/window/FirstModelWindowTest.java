@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Follows a newcomer from the skeleton of an empty file through the usual first errors.
-@Tag("integration")
+@Tag("extended")
 class FirstModelWindowTest {
     private static final String EDITOR = ".source .styled-text-area";
 

@@ -32,7 +32,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Tests the host view and the panes around it with mouse and keyboard input.
-@Tag("integration")
+@Tag("extended")
 class HostViewWindowTest {
 
     @Test

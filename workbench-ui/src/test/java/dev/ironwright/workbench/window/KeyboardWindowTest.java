@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import java.util.HashSet;
 
 /// Uses the window with the keyboard alone.
-@Tag("integration")
+@Tag("extended")
 class KeyboardWindowTest {
 
     @Test

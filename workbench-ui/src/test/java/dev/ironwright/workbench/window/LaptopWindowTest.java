@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Checks that view changes stay legible and truthful on a small screen.
-@Tag("integration")
+@Tag("extended")
 class LaptopWindowTest {
     private static final String RUN = "#run-until-quiet";
     private static final String NETWORK = "#edit-network";

@@ -22,7 +22,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 
 /// Tests watches, step collapsing, host hiding and comparison on a long trace of heartbeats.
-@Tag("integration")
+@Tag("extended")
 class LongTraceWindowTest {
 
     /// A leader that writes to its log after every twenty heartbeats.

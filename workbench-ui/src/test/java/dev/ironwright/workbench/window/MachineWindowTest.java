@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Checks that Raft's state machine diagram follows the selected step of a trace.
-@Tag("integration")
+@Tag("extended")
 class MachineWindowTest {
 
     private static final PseudoClass CURRENT = PseudoClass.getPseudoClass("now");

@@ -37,7 +37,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Tests the menu bar with the mouse and the keyboard.
-@Tag("integration")
+@Tag("extended")
 class MenuBarWindowTest {
 
     @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import java.util.Set;
 
 /// Checks that the Explore page's watches and filters belong to one model.
-@Tag("integration")
+@Tag("extended")
 class ModelChangeWindowTest {
 
     private record Filters(int watches, Set<String> hidden, String whyNot, boolean changesOnly) {}

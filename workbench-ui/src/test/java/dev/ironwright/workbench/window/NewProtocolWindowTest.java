@@ -18,7 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Checks that a project created from a template compiles and satisfies its claims.
-@Tag("integration")
+@Tag("extended")
 class NewProtocolWindowTest {
 
     @Test

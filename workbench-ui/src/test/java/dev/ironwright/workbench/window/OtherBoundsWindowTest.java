@@ -21,7 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Tests the Claims page and the export for a model that holds only within reduced bounds.
-@Tag("integration")
+@Tag("extended")
 class OtherBoundsWindowTest {
 
     private static final String COUNTER_MODEL =

@@ -24,7 +24,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /// Tests the overview of a counterexample.
-@Tag("integration")
+@Tag("extended")
 class OverviewWindowTest {
 
     @Test

@@ -49,6 +49,7 @@ class PartialLogsWindowTest {
         assertFalse(trace.orElseThrow().endsInFailure());
     }
 
+    @Tag("extended")
     @Test
     void listsTheFailedCandidates() throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {

@@ -39,7 +39,7 @@ import java.util.regex.Pattern;
 /// Separates the old leader and its client from the majority with the mouse, heals the partition,
 /// and checks that the exported diagram tells what happened. Also captures the README's picture of
 /// a view change.
-@Tag("integration")
+@Tag("extended")
 class PartitionWindowTest {
     private static final String RUN = "#run-until-quiet";
     private static final String NETWORK = "#edit-network";

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Tests the display and export of custom state pictures, histories and state graphs.
-@Tag("integration")
+@Tag("extended")
 class PictureWindowTest {
 
     @Test

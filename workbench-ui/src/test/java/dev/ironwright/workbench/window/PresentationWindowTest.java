@@ -27,7 +27,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Presents the scenarios of the lessons on Paxos and view changes, and saves screenshots.
-@Tag("integration")
+@Tag("extended")
 class PresentationWindowTest {
 
     @ParameterizedTest

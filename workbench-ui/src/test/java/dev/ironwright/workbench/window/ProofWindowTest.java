@@ -73,6 +73,7 @@ class ProofWindowTest {
 
     @TempDir private Path folder;
 
+    @Tag("extended")
     @Test
     void proofUsesTheSelectedMaximumAndCanBeCancelled() throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -138,6 +139,7 @@ class ProofWindowTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void selectedLivenessClaimIsProvedWithItsArgument() throws IOException {
         var claim =
@@ -163,6 +165,7 @@ class ProofWindowTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void violationAtLargerBoundsOpensAsATraceAtThoseBounds() throws IOException {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
@@ -223,6 +226,7 @@ class ProofWindowTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void unsupportedJavaLinksToItsLine() throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -247,6 +251,7 @@ class ProofWindowTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void foundLemmasAreExportedSavedAndReplaced(@TempDir Path output) throws IOException {
         var source =
@@ -300,6 +305,7 @@ class ProofWindowTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void firstOpenObligationIsShownDuringTheLemmaSearchAndSurvivesItsCancellation(
             @TempDir Path settings) throws IOException {
@@ -348,6 +354,7 @@ class ProofWindowTest {
         window.click("#search-lemmas");
     }
 
+    @Tag("extended")
     @Test
     void failedLemmaShowsItsStepAndCanBeAssumed() throws IOException {
         var source =

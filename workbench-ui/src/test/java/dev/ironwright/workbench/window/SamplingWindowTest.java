@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests size estimation and random simulation from the Search page.
-@Tag("integration")
+@Tag("extended")
 class SamplingWindowTest {
 
     @Test

@@ -20,7 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Tests that Run checks the model of the exploration that the window shows.
-@Tag("integration")
+@Tag("extended")
 class ScenarioModelWindowTest {
 
     @Test

@@ -26,6 +26,7 @@ import java.util.List;
 @Tag("integration")
 class SearchFromStateWindowTest {
 
+    @Tag("extended")
     @Test
     void chainsTabShowsWhichLivenessProofStepAppliesToTheSelectedState() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -64,6 +65,7 @@ class SearchFromStateWindowTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void searchFromASelectedTraceStateFindsTheViolation() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {

@@ -22,7 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Tests that a scenario's sequence diagram is readable in the window, and is exported as shown.
-@Tag("integration")
+@Tag("extended")
 class SequenceWindowTest {
 
     private static final Path SAMPLES =

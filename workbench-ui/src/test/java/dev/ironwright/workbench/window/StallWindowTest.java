@@ -23,7 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Finds the published stalls of Raft in the window.
-@Tag("integration")
+@Tag("extended")
 class StallWindowTest {
     @Test
     void startPageLeadsToALassoAndItsStalledState() {

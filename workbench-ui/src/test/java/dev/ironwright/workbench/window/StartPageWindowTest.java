@@ -25,7 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Tests the start page's examples and buttons.
-@Tag("integration")
+@Tag("extended")
 class StartPageWindowTest {
 
     @Test

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /// Tests that the strip shows a whole failover, and moves through it.
-@Tag("integration")
+@Tag("extended")
 class StripWindowTest {
     private static final String STRIP = ".explore .strip";
     private static final String RUN = "#run-until-quiet";

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Tests the suspects of a counterexample, and their experiments.
-@Tag("integration")
+@Tag("extended")
 class SuspectsWindowTest {
 
     private static SuspectsViewModel suspectsOf(OpenWindow window) {

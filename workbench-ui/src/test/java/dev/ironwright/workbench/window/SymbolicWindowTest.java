@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests symbolic search and host sets in the window.
-@Tag("integration")
+@Tag("extended")
 class SymbolicWindowTest {
     @Test
     void symbolicSearchShowsStateCountAndDecisionDiagramSize() {

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Tests exporting a trace, reopening it and comparing it with the saved copy.
-@Tag("integration")
+@Tag("extended")
 class TraceFilesWindowTest {
 
     @Test

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 /// Tests mutation testing, code generation and trace reduction from the window.
 class TrialsWindowTest {
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void generatingCodeForAFailingModelShowsTheViolation(@TempDir Path folder) {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -41,7 +41,7 @@ class TrialsWindowTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void codeGenerationAndReductionOfATraceToAtomicStepsBothSucceed(@TempDir Path folder) {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -68,7 +68,7 @@ class TrialsWindowTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void cancelledMutationRunListsTheMutantsTestedSoFar() {
         try (var window = new OpenWindow(Theme.LIGHT, 1097, 617)) {

@@ -85,6 +85,7 @@ class TypingWindowTest {
         window.close();
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void modelTypedIntoAnEmptyFileComesOutUnchanged(boolean typesIndentation) throws IOException {
@@ -144,6 +145,7 @@ class TypingWindowTest {
         assertEquals(text.replace("record Bounds", "// record Bounds"), window.text());
     }
 
+    @Tag("extended")
     @Test
     void stubAndMethodOfValuesAreCompletedInAnUnclosedRecord() throws IOException {
         openModel();
@@ -170,6 +172,7 @@ class TypingWindowTest {
         saveAndAwaitModel();
     }
 
+    @Tag("extended")
     @Test
     void newFileGetsQuickFixesAndLeadsToDefinitions() throws IOException {
         openModel();

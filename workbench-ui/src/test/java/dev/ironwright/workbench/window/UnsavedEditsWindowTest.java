@@ -29,6 +29,7 @@ class UnsavedEditsWindowTest {
 
     @TempDir private Path folder;
 
+    @Tag("extended")
     @Test
     void saveCopyAsksBeforeOverwritingAFile() throws IOException {
         var existing = folder.resolve("Peterson.java");
@@ -53,6 +54,7 @@ class UnsavedEditsWindowTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void copyOfAMultiFileModelIsSavedToANewFolder() throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -98,6 +100,7 @@ class UnsavedEditsWindowTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void conflictCanBeResolvedWithTheEditorOrDiskVersion() throws IOException {
         var file = writeRelay();
@@ -124,6 +127,7 @@ class UnsavedEditsWindowTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void openingAnotherModelAsksToSaveEdits() throws IOException {
         var file = writeRelay();
@@ -160,6 +164,7 @@ class UnsavedEditsWindowTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void closingDuringASearchAsksForConfirmation() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {

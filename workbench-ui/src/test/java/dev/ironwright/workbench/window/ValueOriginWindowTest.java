@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Follows values to the steps that wrote them, and shows clocks, as a user would.
-@Tag("integration")
+@Tag("extended")
 class ValueOriginWindowTest {
 
     @Test

@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Tests watches and comparisons on a small screen.
-@Tag("integration")
+@Tag("extended")
 class WatchWindowTest {
     @Test
     void watchesCanBeCorrectedAndLeaveTheStateInView() {

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("integration")
 class WhyPanesWindowTest {
 
+    @Tag("extended")
     @ParameterizedTest(name = "{0}")
     @CsvSource(
             delimiter = '|',

@@ -67,6 +67,12 @@ class InductionAgreementTest {
                 .forEach(InductionAgreementTest::assertInboxAgreement);
     }
 
+    @Test
+    void solverAgreesWithBruteForceUnderFaultsOnOneModel() {
+        seeds(0, 1).forEach(seed -> assertFaultAgreement(seed, Network.UNORDERED));
+    }
+
+    @Tag("extended")
     @ParameterizedTest
     @EnumSource(names = {"UNORDERED_DUPLICATING", "UNORDERED"})
     void solverAgreesWithBruteForceUnderFaults(Network network) {

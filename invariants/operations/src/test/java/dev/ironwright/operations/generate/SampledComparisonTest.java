@@ -99,6 +99,7 @@ class SampledComparisonTest {
         assertContains("4999", difference.code());
     }
 
+    @Tag("extended")
     @Test
     void onlyUnreachedBranchesAreListedAndTheCodeIsUnchanged() throws IOException {
         var result = generate(SOURCE);

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Tests the suggested state-space reductions on models whose best reduction is known.
-@Tag("integration")
+@Tag("extended")
 class ReductionAdviceTest {
 
     record Bounds(@Default("3") int voters, @Default("NONE") Special special) {}

@@ -88,7 +88,7 @@ class DeferredStepsTest {
         Sweeps.forEach(Sweeps.range(0, 1), seed -> assertSameWalks(seed, network));
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @EnumSource
     void deferringChangesNoWalkOnMoreSeeds(Network network) {

@@ -88,7 +88,7 @@ class RestartingWalkerTest {
         Sweeps.forEach(Sweeps.range(0, 2), seed -> assertAgreement(seed, network));
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @EnumSource
     void walksAgreeWithTheExhaustiveSearchOnMoreSeeds(Network network) {

@@ -108,7 +108,7 @@ class ModelWatcherTest {
         } while (!skipped.getLast().contains(text));
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void checksAgainAfterEachSaveAndSurvivesErrors() throws Exception {
         watch();
@@ -125,7 +125,7 @@ class ModelWatcherTest {
         await("Watching for changes");
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void saveCancelsARunningSearch() throws Exception {
         saveSize("Long.MAX_VALUE");
@@ -137,7 +137,7 @@ class ModelWatcherTest {
         await("Watching for changes");
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "replaces an open jar")
     void checksAgainWhenAJarIsAddedOrReplaced() throws Exception {
@@ -158,7 +158,7 @@ class ModelWatcherTest {
         await("Watching for changes");
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void provesAgainAfterEachSaveAndSurvivesErrors() throws Exception {
         var source =
@@ -221,7 +221,7 @@ class ModelWatcherTest {
         assertEquals(List.of(false, true, false), Stream.generate(changes::poll).limit(3).toList());
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void classesOfEarlierVersionsAreUnloaded() throws Exception {
         saveSize("1000");

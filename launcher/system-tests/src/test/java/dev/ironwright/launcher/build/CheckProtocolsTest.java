@@ -43,6 +43,7 @@ class CheckProtocolsTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void summaryNamesTheLimitThatStoppedTheSearch() throws Exception {
         assertEquals(1, check("--max-states 3", "lock"));
@@ -50,6 +51,7 @@ class CheckProtocolsTest {
         assertTrue(summary().contains("--max-states"), summary());
     }
 
+    @Tag("extended")
     @Test
     void anExpectedViolationIsNotReportedAsHolding() throws Exception {
         assertEquals(0, check("--set hosts=3 --expect violated", "lock:forgets-the-epoch"));
@@ -58,12 +60,14 @@ class CheckProtocolsTest {
         assertFalse(summary().contains("` holds"), summary());
     }
 
+    @Tag("extended")
     @Test
     void summaryNamesAnUnexpectedVerdict() throws Exception {
         assertEquals(1, check("--expect=deadlock", "lock"));
         assertTrue(summary().contains("Expected the verdict deadlock, but found holds"), summary());
     }
 
+    @Tag("extended")
     @Test
     void summaryNamesTheExceptionThatAnActionThrows() throws Exception {
         var source =
@@ -75,6 +79,7 @@ class CheckProtocolsTest {
         assertTrue(summary().contains("IllegalStateException"), summary());
     }
 
+    @Tag("extended")
     @Test
     void anEmptyFolderIsReportedInTheSummary() throws Exception {
         assertEquals(2, check("", Files.createDirectory(folder.resolve("empty")).toString()));

@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Runs Maven with the project's lint configuration on sources with seeded faults.
-@Tag("integration")
+@Tag("extended")
 class LintTest {
     private static final String FAULTY =
             """

@@ -137,7 +137,7 @@ class CourseWindowTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void labStaysOpenWhenItsScenarioIsOpenedAndGradingCanBeCancelled() throws IOException {
         var labFolder = folder.resolve("lock");
@@ -222,7 +222,7 @@ class CourseWindowTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void questionsLockStepsOnlyInAScenarioThatALabGrades() {
         try (var window = openStartPage(Theme.LIGHT)) {
@@ -241,7 +241,7 @@ class CourseWindowTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void labAfterTheLectureHasItsCardsAboveTheirLifelines() {
         try (var window = openStartPage(Theme.LIGHT)) {
@@ -337,7 +337,7 @@ class CourseWindowTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void levelThatTimesOutIsNotGradedUntilItGetsMoreTime() throws IOException {
         var labFolder = folder.resolve("lock");
@@ -394,7 +394,7 @@ class CourseWindowTest {
                 .orElseThrow();
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void labCanTurnSuspectsOff() {
         try (var window = openStartPage(Theme.LIGHT)) {

@@ -31,11 +31,10 @@ class JavaIdiomsTest {
     private static final Pattern FILE =
             Pattern.compile("(?ms)^// (\\S+\\.java)\\R(.*?)(?=^// \\S+\\.java$|\\z)");
 
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "overloads",
-                "shadowing",
                 "same-named-types",
                 "inheritance",
                 "setup-statements",
@@ -49,10 +48,15 @@ class JavaIdiomsTest {
                 "nested-messages",
                 "nested-roles",
                 "generated-names",
-                "evaluation-order",
                 "local-classes",
                 "local-enums"
             })
+    void generatedServerOfAFurtherIdiomMatchesModel(String idiom) {
+        generatedServerCompilesAndMatchesModel(idiom);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"overloads", "shadowing", "evaluation-order"})
     void generatedServerCompilesAndMatchesModel(String idiom) {
         var model = load(text(idiom));
         assertConforms(model, Map.of());

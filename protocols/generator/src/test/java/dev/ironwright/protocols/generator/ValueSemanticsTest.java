@@ -129,13 +129,25 @@ class ValueSemanticsTest {
 
     @Tag("integration")
     @Test
+    void modelAndGeneratedCodeAgreeOnEveryEighthCase() throws ReflectiveOperationException {
+        assertAgreement(8);
+    }
+
+    @Tag("extended")
+    @Test
     void modelAndGeneratedCodeAgreeOnComparisonsAndHashCodes() throws ReflectiveOperationException {
+        assertAgreement(1);
+    }
+
+    /// @param period 1 for all cases, or else the distance between those that are compared
+    private void assertAgreement(int period) throws ReflectiveOperationException {
+        int index = 0;
         var expected = new LinkedHashMap<String, String>();
         var result = "";
         for (var line : CASES.lines().toList()) {
             if (line.startsWith("= ")) {
                 result = line.substring(2);
-            } else {
+            } else if (index++ % period == 0) {
                 expected.put(line, result);
             }
         }

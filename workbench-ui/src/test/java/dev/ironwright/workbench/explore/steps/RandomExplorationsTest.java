@@ -58,7 +58,7 @@ class RandomExplorationsTest {
         explore(sample, 0, 4);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @MethodSource("samples")
     void runsAndAnswersAgreeWithClicksInEverySample(String sample) {
