@@ -61,8 +61,7 @@ final class CopyableCheck {
     }
 
     private static boolean isPopped(List<LocatedInstruction> instructions, int callIndex) {
-        return instructions.stream()
-                .skip(callIndex + 1L)
+        return instructions.subList(callIndex + 1, instructions.size()).stream()
                 .map(located -> located.instruction().opcode())
                 .filter(opcode -> opcode != Opcode.CHECKCAST)
                 .findFirst()

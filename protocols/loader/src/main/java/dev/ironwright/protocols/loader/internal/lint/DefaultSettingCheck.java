@@ -34,7 +34,7 @@ final class DefaultSettingCheck {
     private static final String WITHOUT_LOCALE = "\\((?!.*util/Locale;)";
     private static final String WITH_PATTERN = "DateTimeFormatter.ofPattern(pattern, Locale.ROOT)";
 
-    /// @param members matches the start of `owner.name(descriptor)`
+    /// @param members matches the start of `owner.name(descriptor)`, in the JDK or Guava
     /// @param replacement has `%s` for the member's name
     private record Rule(String setting, Pattern members, String replacement) {
         Rule(String setting, String members, String replacement) {
@@ -128,13 +128,13 @@ final class DefaultSettingCheck {
     /// @param instructions the reachable instructions of the class
     static List<Mistake> findErrors(Class<?> type, List<LocatedInstruction> instructions) {
         var errors = new ArrayList<Mistake>();
-        // A model may have an instance method `main`, which counts as reachable.
-        var scanned =
-                instructions.stream().filter(it -> !it.site().member().equals("main")).toList();
-        for (var use : scanned) {
-            use.targetMember()
-                    .flatMap(member -> errorFor(member, use.site()))
-                    .ifPresent(errors::add);
+        for (var use : instructions) {
+            var member = use.targetMember().filter(DefaultSettingCheck::isLibraryMember);
+            // A model may have an instance method `main`, which counts as reachable.
+            if (member.isEmpty() || use.site().member().equals("main")) {
+                continue;
+            }
+            errorFor(member.get(), use.site()).ifPresent(errors::add);
             if (isFormat(use.instruction())) {
                 ClassFiles.parse(type).stream()
                         .flatMap(file -> file.methods().stream())
@@ -144,6 +144,12 @@ final class DefaultSettingCheck {
             }
         }
         return errors;
+    }
+
+    /// Most instructions use the model or its API, and matching the rules against them is slow.
+    private static boolean isLibraryMember(MemberRefEntry member) {
+        var owner = member.owner().asInternalName();
+        return owner.startsWith("java/") || owner.startsWith("com/google/common/");
     }
 
     private static Optional<Mistake> errorFor(MemberRefEntry member, Mistake.Site site) {

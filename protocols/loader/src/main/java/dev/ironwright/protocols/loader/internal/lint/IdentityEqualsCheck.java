@@ -19,7 +19,7 @@ final class IdentityEqualsCheck {
     private IdentityEqualsCheck() {}
 
     static Stream<Mistake> findErrors(ParsedFile file) {
-        return file.compilationUnit().findAll(MethodDeclaration.class).stream()
+        return file.nodes(MethodDeclaration.class)
                 .filter(method -> isEquals(method) || isHashCode(method))
                 .filter(IdentityEqualsCheck::usesIdentity)
                 .map(method -> error(file.siteOf(method.getName()), method.getNameAsString()));

@@ -37,8 +37,8 @@ public final class ImpureCallCheck {
     private ImpureCallCheck(ParsedFile file, TypeNameResolver typeNames) {
         this.file = file;
         this.typeNames = typeNames;
-        file.compilationUnit()
-                .walk(node -> {
+        file.nodes()
+                .forEach(node -> {
                     switch (node) {
                         case MethodDeclaration method ->
                                 declaredMethodNames.add(method.getNameAsString());
@@ -53,7 +53,7 @@ public final class ImpureCallCheck {
 
     public static List<Mistake> findErrors(ParsedFile file, TypeNameResolver typeNames) {
         var checker = new ImpureCallCheck(file, typeNames);
-        file.compilationUnit().walk(checker::inspectNode);
+        file.nodes().forEach(checker::inspectNode);
         return checker.errors;
     }
 

@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.loader.internal.lint;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
 
 import dev.ironwright.protocols.Protocol;
@@ -19,10 +20,36 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// A loaded protocol class and all other classes of its model.
-public record ModelClasses(Class<?> protocolClass, List<Class<?>> allClasses) {
+public final class ModelClasses {
+    private final Class<?> protocolClass;
+    private final List<Class<?>> allClasses;
+
+    // Several checks need these two, which take much reflection to compute.
+    private final Supplier<UnnestedRecords> unnestedRecords;
+    private final Supplier<Model> model;
+
+    private ModelClasses(Class<?> protocolClass, List<Class<?>> allClasses) {
+        this.protocolClass = protocolClass;
+        this.allClasses = allClasses;
+        unnestedRecords = Suppliers.memoize(() -> UnnestedRecords.of(this));
+        model = Suppliers.memoize(() -> Model.of(protocolClass, unnestedRecords().includedTypes()));
+    }
+
+    public Class<?> protocolClass() {
+        return protocolClass;
+    }
+
+    public List<Class<?>> allClasses() {
+        return allClasses;
+    }
+
+    UnnestedRecords unnestedRecords() {
+        return unnestedRecords.get();
+    }
 
     /// Loads these classes anew and finds the one that is the model.
     ///
@@ -137,7 +164,7 @@ public record ModelClasses(Class<?> protocolClass, List<Class<?>> allClasses) {
     }
 
     public Model buildModel() {
-        return Model.of(protocolClass, UnnestedRecords.of(this).includedTypes());
+        return model.get();
     }
 
     private static Class<?> selectProtocol(

@@ -31,7 +31,7 @@ public record ModelErrorScan(List<Mistake> errors, List<Warning> warnings, Reach
         classes.allClasses().stream().flatMap(staticFieldCheck::findErrors).forEach(errors::add);
         var warnings = new ArrayList<Warning>();
         var remarks = new ArrayList<Diagnostic>();
-        UnnestedRecords.of(classes)
+        classes.unnestedRecords()
                 .exclusions()
                 .forEach(excludedRecord -> warnings.add(excludedRecord.toWarning(sources)));
         boolean isWellFormed = errors.isEmpty();

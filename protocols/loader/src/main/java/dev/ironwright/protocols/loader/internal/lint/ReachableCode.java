@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The bytecode of the [model classes][ModelClassIndex] that a model may run, without the tests and
@@ -34,12 +35,15 @@ import java.util.stream.Stream;
 /// All overridable methods of a class count as reachable once the class is used.
 public final class ReachableCode {
 
+    /// Matches a lambda's method, with the name of the method around it, or an initializer.
+    private static final Pattern GENERATED_METHOD = Pattern.compile("^lambda\\$(.*)\\$\\d+$|^<.*");
+
     /// An instruction and its source location.
     record LocatedInstruction(
             Class<?> declaringClass, String methodName, int line, Instruction instruction) {
 
         Mistake.Site site() {
-            var memberName = methodName.replaceAll("^lambda\\$(.*)\\$\\d+$|^<.*", "$1");
+            var memberName = GENERATED_METHOD.matcher(methodName).replaceAll("$1");
             return new Mistake.Site(
                     declaringClass.getName(), memberName, line, Optional.empty(), Optional.empty());
         }
@@ -112,7 +116,7 @@ public final class ReachableCode {
         ownModelClasses = Set.copyOf(classes.allClasses());
         markUsed(classes.protocolClass());
         Model.parts(classes.protocolClass()).forEach(this::markUsed);
-        UnnestedRecords.of(classes).includedTypes().forEach(this::markUsed);
+        classes.unnestedRecords().includedTypes().forEach(this::markUsed);
         while (!pendingMethods.isEmpty()) {
             var method = pendingMethods.remove();
             if (visitedMethods.add(method)) {

@@ -51,14 +51,14 @@ final class StateMutationCheck {
     private StateMutationCheck(ParsedFile file) {
         this.file = file;
         this.recordNames =
-                file.compilationUnit().findAll(RecordDeclaration.class).stream()
+                file.nodes(RecordDeclaration.class)
                         .map(RecordDeclaration::getNameAsString)
                         .collect(Collectors.toSet());
     }
 
     static Stream<Mistake> findErrors(ParsedFile file) {
         var checker = new StateMutationCheck(file);
-        return file.compilationUnit().findAll(ExpressionStmt.class).stream()
+        return file.nodes(ExpressionStmt.class)
                 .map(ExpressionStmt::getExpression)
                 .filter(MethodCallExpr.class::isInstance)
                 .map(MethodCallExpr.class::cast)
@@ -78,7 +78,7 @@ final class StateMutationCheck {
     /// Returns true if the file being checked declares a method with this name. Such a method
     /// is assumed not to mutate its receiver, even if it is named `add` or `put`.
     private boolean isDeclaredInFile(String name) {
-        return file.compilationUnit().findAll(MethodDeclaration.class).stream()
+        return file.nodes(MethodDeclaration.class)
                 .anyMatch(method -> method.getNameAsString().equals(name));
     }
 

@@ -92,7 +92,7 @@ record StaticFieldCheck(ValueTypeCheck valueTypes) {
     }
 
     private static Stream<VariableDeclarator> staticFieldsIn(ParsedFile file) {
-        return file.compilationUnit().findAll(FieldDeclaration.class).stream()
+        return file.nodes(FieldDeclaration.class)
                 .filter(StaticFieldCheck::isStatic)
                 .flatMap(field -> field.getVariables().stream());
     }
@@ -111,7 +111,7 @@ record StaticFieldCheck(ValueTypeCheck valueTypes) {
                 staticFieldsIn(file)
                         .map(VariableDeclarator::getNameAsString)
                         .collect(Collectors.toSet());
-        return file.compilationUnit().findAll(InitializerDeclaration.class).stream()
+        return file.nodes(InitializerDeclaration.class)
                 .filter(InitializerDeclaration::isStatic)
                 .flatMap(block -> block.findAll(AssignExpr.class).stream())
                 .map(assignExpression ->

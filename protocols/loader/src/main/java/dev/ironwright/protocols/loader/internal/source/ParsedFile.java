@@ -27,8 +27,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// A Java file and its syntax tree, which may be incomplete after a parse error.
+///
+/// @param nodes all nodes in preorder. Each load scans them many times, and walking the tree is
+///     much slower than reading a list.
 public record ParsedFile(
-        SourceFile file, CompilationUnit compilationUnit, List<Problem> parseProblems) {
+        SourceFile file,
+        CompilationUnit compilationUnit,
+        List<Node> nodes,
+        List<Problem> parseProblems) {
 
     /// The latest version of each file, because an edit or variant leaves most of them unchanged.
     /// The trees are never modified. A model with more files than fit would evict its own.
@@ -66,7 +72,16 @@ public record ParsedFile(
         var compilationUnit = parseResult.getResult().orElseGet(CompilationUnit::new);
         // A tree would otherwise create its printer lazily, which is not thread-safe.
         compilationUnit.printer(new DefaultPrettyPrinter());
-        return new ParsedFile(file, compilationUnit, parseResult.getProblems());
+        return new ParsedFile(
+                file,
+                compilationUnit,
+                compilationUnit.stream().toList(),
+                parseResult.getProblems());
+    }
+
+    /// Returns the nodes of a class, in preorder.
+    public <T extends Node> Stream<T> nodes(Class<T> nodeClass) {
+        return nodes.stream().filter(nodeClass::isInstance).map(nodeClass::cast);
     }
 
     /// The file's package; empty when it names none.
@@ -79,7 +94,7 @@ public record ParsedFile(
 
     /// The top-level types and those nested in them; not the local ones, which nobody names.
     public List<DeclaredType> declaredTypes() {
-        return compilationUnit.stream()
+        return nodes.stream()
                 .filter(ParsedFile::isNamedType)
                 .<TypeDeclaration<?>>map(node -> (TypeDeclaration<?>) node)
                 .map(type -> new DeclaredType(binaryName(type), this, type))

@@ -26,7 +26,7 @@ public final class TypeNameResolver {
         this.file = file;
         this.loader = loader;
         this.declaredTypeNames =
-                file.compilationUnit().stream()
+                file.nodes().stream()
                         .filter(TypeDeclaration.class::isInstance)
                         .map(type -> ((TypeDeclaration<?>) type).getNameAsString())
                         .collect(Collectors.toSet());
