@@ -3,6 +3,7 @@ package dev.ironwright.reports.explain;
 import com.google.common.base.Throwables;
 
 import dev.ironwright.explorer.steps.Watchdog;
+import dev.ironwright.protocols.loader.MemoryCompiler;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,19 +15,23 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
-/// Runs requests for explanations, which share one compilation. Their time limit is for model
-/// code, so it starts again if it expires during or just after the compilation.
+/// Runs requests for explanations, which share their compilations. Their time limit is for model
+/// code, so it starts again if it expires during or just after a compilation.
 ///
-/// @param <C> the result of the compilation
+/// @param <C> the result of the first compilation
 public final class TimedRequests<C> {
     private static final Duration TIME_LIMIT = Duration.ofSeconds(30);
 
-    private final FutureTask<C> compilation;
+    private final Callable<C> compiler;
     private final Consumer<Throwable> failureListener;
     private final Duration timeLimit;
-    private volatile boolean hasStartedCompiling;
+    private final ReentrantLock compilerLock = new ReentrantLock();
+    private final AtomicInteger finishedCompilations = new AtomicInteger();
+    private volatile @Nullable Future<C> firstCompilation;
 
     /// A request that has exceeded the time limit. No other starts until it ends.
     private volatile @Nullable Future<?> overdueTask;
@@ -36,19 +41,46 @@ public final class TimedRequests<C> {
     }
 
     TimedRequests(Callable<C> compiler, Consumer<Throwable> failureListener, Duration timeLimit) {
-        compilation = new FutureTask<>(compiler);
+        this.compiler = compiler;
         this.failureListener = failureListener;
         this.timeLimit = timeLimit;
     }
 
-    /// Returns the result of the compilation, which the first call runs.
+    /// Returns the result of the first compilation, which the first call runs.
     public C compiled() throws ExecutionException, InterruptedException {
-        hasStartedCompiling = true;
-        compilation.run();
-        return compilation.get();
+        var known = firstCompilation;
+        return (known != null ? known : compile(this::compileOnce)).get();
     }
 
-    /// Runs a request. If it fails or takes too long, notifies the listener and returns empty.
+    private Future<C> compileOnce() {
+        var known = firstCompilation;
+        if (known != null) {
+            return known;
+        }
+        var task = new FutureTask<>(compiler);
+        task.run();
+        // A cancellation is no fault of the code, so the next request tries again.
+        if (!Thread.currentThread().isInterrupted()) {
+            firstCompilation = task;
+        }
+        return task;
+    }
+
+    /// Runs a compilation for a request, after any other has ended.
+    <T> T compile(Callable<T> compilation) throws ExecutionException, InterruptedException {
+        compilerLock.lockInterruptibly();
+        try {
+            return MemoryCompiler.interruptibly(compilation);
+        } catch (Exception e) {
+            throw new ExecutionException(e);
+        } finally {
+            finishedCompilations.incrementAndGet();
+            compilerLock.unlock();
+        }
+    }
+
+    /// Runs a request. If it fails or takes too long, notifies the listener and returns empty. An
+    /// interrupt of the caller, as when the window closes, cancels the request's compilation.
     public <T> Optional<T> attempt(Callable<Optional<T>> request) {
         var overdue = overdueTask;
         if (overdue != null && !overdue.isDone()) {
@@ -63,6 +95,7 @@ public final class TimedRequests<C> {
             overdueTask = task;
             failureListener.accept(e);
         } catch (InterruptedException _) {
+            task.cancel(true);
             Thread.currentThread().interrupt();
         }
         return Optional.empty();
@@ -71,11 +104,11 @@ public final class TimedRequests<C> {
     private <T> T await(Future<T> task)
             throws ExecutionException, InterruptedException, TimeoutException {
         while (true) {
-            boolean wasCompiled = compilation.isDone();
+            int finishedBefore = finishedCompilations.get();
             try {
                 return task.get(timeLimit.toMillis(), TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
-                if (wasCompiled || !hasStartedCompiling) {
+                if (!compilerLock.isLocked() && finishedCompilations.get() == finishedBefore) {
                     throw e;
                 }
             }

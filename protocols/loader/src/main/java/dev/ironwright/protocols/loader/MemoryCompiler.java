@@ -1,5 +1,9 @@
 package dev.ironwright.protocols.loader;
 
+import com.sun.source.util.JavacTask;
+import com.sun.source.util.TaskEvent;
+import com.sun.source.util.TaskListener;
+
 import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.internal.source.CompilerChecks;
 import dev.ironwright.protocols.loader.internal.source.TypeMismatch;
@@ -22,6 +26,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -65,9 +71,17 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
             List<Diagnostic<? extends JavaFileObject>> messages,
             String output) {}
 
+    private static final ScopedValue<Boolean> IS_INTERRUPTIBLE = ScopedValue.newInstance();
+
     public MemoryCompiler {
         options = List.copyOf(options);
         classPath = List.copyOf(classPath);
+    }
+
+    /// Runs a task whose compilations throw at the next file or class once their thread is
+    /// interrupted. For internal use; this member is not public API.
+    public static <T> T interruptibly(Callable<T> task) throws Exception {
+        return ScopedValue.where(IS_INTERRUPTIBLE, true).call(task::call);
     }
 
     /// Compiles these files together.
@@ -178,8 +192,28 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
                         .filter(i -> sourcesToCompile.contains(sources.get(i)))
                         .mapToObj(i -> new MemorySourceFile(i, sources.get(i), names))
                         .toList();
-        return systemCompiler()
-                .getTask(compilerOutput, fileManager, diagnostics, options, null, compilationUnits);
+        var task =
+                systemCompiler()
+                        .getTask(
+                                compilerOutput,
+                                fileManager,
+                                diagnostics,
+                                options,
+                                null,
+                                compilationUnits);
+        if (IS_INTERRUPTIBLE.isBound()) {
+            ((JavacTask) task).addTaskListener(new InterruptCheck());
+        }
+        return task;
+    }
+
+    private static final class InterruptCheck implements TaskListener {
+        @Override
+        public void started(TaskEvent event) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new CancellationException("the compilation was interrupted");
+            }
+        }
     }
 
     static JavaCompiler systemCompiler() {
