@@ -33,7 +33,7 @@ public final class ProbedCode {
     /// The result of probed code, and the calls that explain it.
     record Run(Object result, List<Evaluation> calls) {}
 
-    private final List<Site> sites = new ArrayList<>();
+    private final List<Site> sites;
     private final Map<String, byte[]> classes;
 
     /// Compiles files with probes.
@@ -41,6 +41,19 @@ public final class ProbedCode {
     /// @param otherClasses classes without probes that the files use, by binary name
     public ProbedCode(
             List<SourceFile> files, List<Path> libraries, Map<String, byte[]> otherClasses) {
+        this(files, libraries, otherClasses, List.of());
+    }
+
+    private ProbedCode(
+            List<SourceFile> files,
+            List<Path> libraries,
+            Map<String, byte[]> otherClasses,
+            List<Site> otherSites) {
+        sites = new ArrayList<>(otherSites);
+        classes = new HashMap<>(otherClasses);
+        if (files.isEmpty()) {
+            return;
+        }
         var classPath = new ArrayList<>(ClassPath.modelLibraries());
         classPath.addAll(libraries);
         ClassPath.codeLocationOf(ExplanationProbes.class).ifPresent(classPath::add);
@@ -59,8 +72,12 @@ public final class ProbedCode {
                             + result.messages()
                             + result.output());
         }
-        classes = new HashMap<>(otherClasses);
         classes.putAll(result.classes());
+    }
+
+    /// Returns this code with further files, whose classes replace those of the same name.
+    ProbedCode with(List<SourceFile> files, List<Path> libraries) {
+        return new ProbedCode(files, libraries, classes, sites);
     }
 
     private static List<SourceFile> insertProbes(ResolvedSources resolved, List<Site> sites) {
@@ -103,12 +120,17 @@ public final class ProbedCode {
         return run.result();
     }
 
-    /// Runs code of the copy three times: to initialize its classes, to find the evaluations
-    /// that decide the result, and to format only their values.
+    /// Runs code of the copy and discards the recording, which only limits its length.
+    void rehearse(Supplier<Object> code) {
+        var recording = new Recording(sites, _ -> false);
+        var _ = ScopedValue.where(ExplanationProbes.RECORDING, recording).call(code::get);
+    }
+
+    /// Runs code of the copy twice: to find the evaluations that decide the result, and to format
+    /// only their values. Its classes must be initialized; see [#rehearse].
     Run run(Supplier<Object> code, ChangedLines changes, LoopChoice choice) {
         Function<Set<Integer>, Run> recorder =
                 ids -> record(code, ids::contains, changes, choice, ProbedCode::makesDecision);
-        var _ = recorder.apply(Set.of());
         if (!choice.origins().isEmpty()) {
             // That choice depends on the values of every iteration.
             return record(code, _ -> true, changes, choice, ProbedCode::makesDecision);

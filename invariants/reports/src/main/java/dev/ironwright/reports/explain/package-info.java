@@ -1,7 +1,7 @@
 /// Explains a step or a claim by evaluating it again in an instrumented copy of the model.
 ///
 /// Start at `Explainer`. `ProbeInserter` adds calls to the source without changing its order
-/// of evaluation, and `ProbedModel` compiles that copy on the first request. A `Recording`
+/// of evaluation, and `PartlyProbedCode` compiles the files that a request runs. A `Recording`
 /// builds the tree of evaluations, `DecidingPath` keeps one execution of each loop and lambda,
 /// and `ExcerptBuilder` annotates the source with it.
 ///

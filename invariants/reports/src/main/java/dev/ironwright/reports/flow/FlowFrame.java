@@ -44,6 +44,9 @@ public final class FlowFrame {
         this.owner = owner;
         this.fileName = fileName;
         this.method = method;
+        if (!method.startsWith("<init>")) {
+            tracker.entered(owner);
+        }
         boolean isDirect = !entry.isDirect && entry.method.equals(method);
         entry.isDirect |= isDirect;
         var known = isDirect ? entry.arguments : tracker.capturedBy(owner + method);
@@ -56,6 +59,11 @@ public final class FlowFrame {
             variables[0].fields = new HashMap<>();
             variables[0].statements = creatingStatements();
         }
+    }
+
+    /// Enters a method that is too long to have a frame.
+    public static void enterUntracked(String owner) {
+        FlowTracker.current().entered(owner);
     }
 
     /// Skips methods that only copy a record, so that the statement that uses them is found.

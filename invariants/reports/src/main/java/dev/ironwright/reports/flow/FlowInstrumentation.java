@@ -93,8 +93,7 @@ final class FlowInstrumentation {
                 (builder, element) -> {
                     if (element instanceof MethodModel method
                             && !UNTRACKED_METHODS.contains(method.methodName().stringValue())
-                            && method.code().orElse(null) instanceof CodeAttribute code
-                            && code.codeLength() <= MAX_CODE_LENGTH) {
+                            && method.code().orElse(null) instanceof CodeAttribute code) {
                         Consumer<CodeBuilder> body =
                                 out ->
                                         new FlowInstrumentation(method, code, out, transparentClass)
@@ -111,6 +110,11 @@ final class FlowInstrumentation {
     }
 
     private void write(String owner, String fileName) {
+        if (code.codeLength() > MAX_CODE_LENGTH) {
+            out.invokestatic(FRAME, "enterUntracked", loadAll(List.of(), owner));
+            code.forEach(out);
+            return;
+        }
         var signature = method.methodName().stringValue() + method.methodType().stringValue();
         out.new_(FRAME).dup();
         var constructor = loadAll(List.of(), owner, fileName, signature, code.maxLocals());

@@ -6,10 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 
@@ -30,6 +32,8 @@ public final class FlowTracker {
 
     /// The values that the latest instance of each lambda has captured.
     private final Map<String, List<Flow>> captures = new HashMap<>();
+
+    private final Set<String> enteredClasses = new HashSet<>();
 
     private BitSet lastComparison = Flow.EMPTY;
     private int callCount;
@@ -53,6 +57,16 @@ public final class FlowTracker {
     /// @throws CancellationException if it runs for too long
     public <T> T run(Supplier<T> code) {
         return ScopedValue.where(CURRENT, this).call(code::get);
+    }
+
+    void entered(String owner) {
+        enteredClasses.add(owner);
+    }
+
+    /// Returns the internal names of the classes whose methods have run. Constructors,
+    /// initializers and the methods of `Object` do not count.
+    public Set<String> enteredClasses() {
+        return Set.copyOf(enteredClasses);
     }
 
     void begin(FlowCall call) {
