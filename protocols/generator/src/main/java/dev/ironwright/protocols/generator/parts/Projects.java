@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 
 /// Assembles a generated project: sources, support classes, tests, configuration and POM.
@@ -108,17 +109,20 @@ public final class Projects {
                         classCollector.typeNames().table(),
                         runtimeFiles.classNames(),
                         ServerMainFile.IMPORTS_BY_SIMPLE_NAME);
-        addOverflowChecks(codeByClass, importResolver);
+        var conditions = conditionClasses(exportsClaims);
+        addOverflowChecks(codeByClass, conditions, importResolver);
         codeByClass.forEach((className, classCode) ->
                 textsByPath.put(
-                        layout.sourcePathOf(layout.basePackage() + "." + className),
+                        pathOf(className),
                         JavaLineWrapper.wrapLines(
                                 importResolver.fileWithImports(
                                         className, generatedByComment(), classCode))));
         textsByPath.putAll(requiredSupportFiles(codeByClass));
-        if (serverClassName().isPresent()) {
-            addConditions(exportsClaims);
-        }
+        conditions.forEach((copier, classCode) -> {
+            var file = conditionFile(copier, classCode);
+            textsByPath.put(pathOf(copier.className()), JavaLineWrapper.wrapLines(file));
+            textsByPath.putAll(supportFilesOf(file));
+        });
         var export = describe();
         addSchema(export);
         addRefactorings();
@@ -144,36 +148,31 @@ public final class Projects {
                 readme);
     }
 
-    /// Adds the classes with which servers check their initial and converted states.
-    private void addConditions(boolean exportsClaims) {
+    /// Returns the code of the classes with which servers check their initial and converted states.
+    private Map<ConditionCopier, String> conditionClasses(boolean exportsClaims) {
+        var codeByCopier = new LinkedHashMap<ConditionCopier, String>();
+        if (serverClassName().isEmpty()) {
+            return codeByCopier;
+        }
         var conditions = new InitialConditionsFile(classCollector);
         if (conditions.isNeeded()) {
             var copier = conditions.newCopier();
-            addConditionClass(copier, conditions.classCode(copier));
+            codeByCopier.put(copier, conditions.classCode(copier));
         }
         var claims = new HostClaimsFile(classCollector);
         if (claims.isNeeded()) {
             var copier = claims.newCopier();
-            addConditionClass(copier, claims.classCode(copier, exportsClaims));
+            codeByCopier.put(copier, claims.classCode(copier, exportsClaims));
         }
+        return codeByCopier;
     }
 
-    /// Adds a class with the model's arithmetic and equality, and the support classes for that.
-    private void addConditionClass(ConditionCopier copier, String classCode) {
-        var path = layout.sourcePathOf(layout.basePackage() + "." + copier.className());
-        var file = copier.fileText(generatedByComment(), classCode, runtimeFiles.classNames());
-        var sources = new LinkedHashMap<>(textsByPath);
-        sources.keySet().removeIf(it -> !it.endsWith(".java"));
-        sources.putAll(supportFilesOf(file));
-        sources.put(path, file);
-        var exactCode =
-                ExactText.of(sources, classCollector.typeNames()::runtime)
-                        .getOrDefault(path, file)
-                        .substring(file.length() - classCode.length() - 1)
-                        .stripTrailing();
-        file = copier.fileText(generatedByComment(), exactCode, runtimeFiles.classNames());
-        textsByPath.put(path, JavaLineWrapper.wrapLines(file));
-        textsByPath.putAll(supportFilesOf(file));
+    private String conditionFile(ConditionCopier copier, String classCode) {
+        return copier.fileText(generatedByComment(), classCode, runtimeFiles.classNames());
+    }
+
+    private String pathOf(String className) {
+        return layout.sourcePathOf(layout.basePackage() + "." + className);
     }
 
     private Map<String, String> supportFilesOf(String file) {
@@ -228,29 +227,42 @@ public final class Projects {
                 : Optional.of(layout.basePackage() + "." + ServerMainFile.className(layout));
     }
 
-    /// Makes generated arithmetic throw on overflow, as it does during model checking.
-    private void addOverflowChecks(Map<String, String> codeByClass, ImportResolver importResolver) {
-        var completeFiles = new LinkedHashMap<String, String>();
+    /// Makes generated arithmetic throw on overflow, as it does during model checking. Conditions
+    /// use the other classes, so one run of javac resolves them all.
+    private void addOverflowChecks(
+            Map<String, String> codeByClass,
+            Map<ConditionCopier, String> conditions,
+            ImportResolver importResolver) {
+        var sources = new LinkedHashMap<String, String>();
         codeByClass.forEach((className, classCode) ->
-                completeFiles.put(
-                        layout.sourcePathOf(layout.basePackage() + "." + className),
+                sources.put(
+                        pathOf(className),
                         importResolver.fileWithImports(
                                 className, generatedByComment(), classCode)));
-        var sources = new LinkedHashMap<>(completeFiles);
         sources.putAll(requiredSupportFiles(codeByClass));
-        var overflowCheckedSources = ExactText.of(sources, classCollector.typeNames()::runtime);
-        codeByClass.replaceAll((className, classCode) -> {
-            var path = layout.sourcePathOf(layout.basePackage() + "." + className);
-            // Drop the header, because the imports are computed again.
-            int headerLength =
-                    completeFiles.getOrDefault(path, "").length() - classCode.length() - 1;
-            return classCollector.codeByClass().containsKey(className)
-                    ? overflowCheckedSources
+        conditions.forEach((copier, classCode) -> {
+            var file = conditionFile(copier, classCode);
+            sources.putAll(supportFilesOf(file));
+            sources.put(pathOf(copier.className()), file);
+        });
+        var exactSources = ExactText.of(sources, classCollector.typeNames()::runtime);
+        BinaryOperator<String> exactCode =
+                (className, classCode) -> {
+                    var path = pathOf(className);
+                    // Drop the header, because the imports are computed again.
+                    int headerLength =
+                            sources.getOrDefault(path, "").length() - classCode.length() - 1;
+                    return exactSources
                             .getOrDefault(path, "")
                             .substring(headerLength)
-                            .stripTrailing()
-                    : classCode;
-        });
+                            .stripTrailing();
+                };
+        codeByClass.replaceAll((className, classCode) ->
+                classCollector.codeByClass().containsKey(className)
+                        ? exactCode.apply(className, classCode)
+                        : classCode);
+        conditions.replaceAll(
+                (copier, classCode) -> exactCode.apply(copier.className(), classCode));
     }
 
     private void copyClass(String className, Map<String, String> codeByClass) {

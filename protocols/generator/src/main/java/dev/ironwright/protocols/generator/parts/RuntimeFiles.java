@@ -90,11 +90,16 @@ final class RuntimeFiles {
                 if (referencedNames.contains(sourceEntry.getKey())
                         && !requiredFiles.containsKey(sourceEntry.getKey())) {
                     requiredFiles.put(sourceEntry.getKey(), sourceEntry.getValue());
-                    referencedNames.addAll(Tokens.unqualifiedNames(sourceEntry.getValue()));
+                    referencedNames.addAll(namesIn(sourceEntry.getValue()));
                     hasAddedFile = true;
                 }
             }
         }
         return requiredFiles;
+    }
+
+    /// Skips the package declaration, so that all projects share the cached tokens of the rest.
+    private static Set<String> namesIn(String source) {
+        return Tokens.unqualifiedNames(source.substring(source.indexOf(';') + 1));
     }
 }
