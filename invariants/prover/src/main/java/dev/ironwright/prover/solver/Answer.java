@@ -7,7 +7,7 @@ public enum Answer {
     UNSAT,
     /// The query has a model, which may be spurious because the axioms about sizes are incomplete.
     SAT,
-    /// The solver reached its limit on work.
+    /// The solver reached its limit on work, without an interruption.
     RESOURCE_LIMIT,
     /// The solver has no method for the query, or was interrupted.
     UNKNOWN;

@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// Z3's answers by the text and the options of their queries. Successive sets of found lemmas share
-/// most of their obligations. Unlike [SessionAnswers], this cache also keeps undecided answers,
+/// most of their obligations. Unlike [SessionAnswers], this cache also keeps [Answer#UNKNOWN],
 /// and lives for only part of one proof.
 public final class AnswerCache {
     private static final ScopedValue<AnswerCache> CURRENT = ScopedValue.newInstance();

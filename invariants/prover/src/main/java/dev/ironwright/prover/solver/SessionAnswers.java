@@ -13,8 +13,9 @@ import java.util.function.Supplier;
 /// changes few queries. This class is thread-safe, because a cancelled proof may still be running.
 ///
 /// An answer cannot become stale. Its key is a digest of the solver's whole input, which is the
-/// query's text and its options, and every query gets a new solver. Only "satisfiable" and
-/// "unsatisfiable" are kept, so an undecided query is always attempted again.
+/// query's text and its options, and every query gets a new solver. The options include the
+/// limit on work and the seed, so [Answer#RESOURCE_LIMIT] is kept too. [Answer#UNKNOWN] is not,
+/// because it may depend on time, memory or a cancellation.
 public final class SessionAnswers {
     /// An entry takes less than 200 bytes, whatever the size of its query.
     private static final int MAX_ANSWERS = 50_000;
@@ -66,9 +67,8 @@ public final class SessionAnswers {
                 return entry.answer;
             }
             var answer = Z3.check(script, options, shouldStop);
-            boolean isDecided = answer == Answer.SAT || answer == Answer.UNSAT;
             // Only an uninterrupted call is reproducible.
-            if (isDecided && !shouldStop.getAsBoolean()) {
+            if (answer != Answer.UNKNOWN && !shouldStop.getAsBoolean()) {
                 entries.put(key, new Entry(answer, number));
             }
             return answer;

@@ -25,7 +25,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -64,6 +63,25 @@ final class Z3 {
         }
     }
 
+    /// Decides when to interrupt one query.
+    private static final class Interruption {
+        private final long maxMegabytes = Long.getLong(MEMORY_PROPERTY, DEFAULT_MEMORY_MEGABYTES);
+        private final BooleanSupplier shouldStop;
+        private volatile boolean hasOccurred;
+
+        Interruption(BooleanSupplier shouldStop) {
+            this.shouldStop = shouldStop;
+        }
+
+        boolean isDue() {
+            // Z3's own limit makes allocations fail, from which it does not always recover.
+            if (Native.getEstimatedAllocSize() >> 20 >= maxMegabytes || shouldStop.getAsBoolean()) {
+                hasOccurred = true;
+            }
+            return hasOccurred;
+        }
+    }
+
     static {
         if (OperatingSystem.isWindows()) {
             StaleLibraries.delete();
@@ -79,23 +97,26 @@ final class Z3 {
         Global.ToggleWarningMessages(false);
     }
 
-    /// Checks whether the assertions of a script are satisfiable. The answer is reproducible,
-    /// unless the call is interrupted or reaches the limit on memory.
+    /// Checks whether the assertions of a script are satisfiable. Every answer other than
+    /// [Answer#UNKNOWN] is reproducible.
     ///
     /// @param shouldStop is polled on another thread, to interrupt the call
     static Answer check(String script, Options options, BooleanSupplier shouldStop) {
+        var interruption = new Interruption(shouldStop);
         BiFunction<Context, Solver, Optional<Answer>> task =
                 (_, solver) ->
                         Optional.of(
                                 switch (solver.check()) {
                                     case UNSATISFIABLE -> Answer.UNSAT;
                                     case SATISFIABLE -> Answer.SAT;
+                                    // Z3 still counts work while it abandons an interrupted query.
                                     case UNKNOWN ->
                                             workOf(solver) >= options.resourceLimit
+                                                            && !interruption.hasOccurred
                                                     ? Answer.RESOURCE_LIMIT
                                                     : Answer.UNKNOWN;
                                 });
-        return run(script, options, shouldStop, task).orElse(Answer.UNKNOWN);
+        return runUntil(interruption, script, options, task).orElse(Answer.UNKNOWN);
     }
 
     private static double workOf(Solver solver) {
@@ -170,16 +191,14 @@ final class Z3 {
             Options options,
             BooleanSupplier shouldStop,
             BiFunction<Context, Solver, Optional<T>> task) {
-        long maxMegabytes = Long.getLong(MEMORY_PROPERTY, DEFAULT_MEMORY_MEGABYTES);
-        var isOutOfMemory = new AtomicBoolean();
-        // Z3's own limit makes allocations fail, from which it does not always recover.
-        BooleanSupplier mustStop =
-                () -> {
-                    if (Native.getEstimatedAllocSize() >> 20 >= maxMegabytes) {
-                        isOutOfMemory.set(true);
-                    }
-                    return isOutOfMemory.get() || shouldStop.getAsBoolean();
-                };
+        return runUntil(new Interruption(shouldStop), script, options, task);
+    }
+
+    private static <T> Optional<T> runUntil(
+            Interruption interruption,
+            String script,
+            Options options,
+            BiFunction<Context, Solver, Optional<T>> task) {
         try (var context = new Context()) {
             var solver = context.mkSimpleSolver();
             var parameters = context.mkParams();
@@ -198,7 +217,7 @@ final class Z3 {
             parameters.add("ctrl_c", false);
             solver.setParameters(parameters);
             solver.fromString(script);
-            var interrupter = Thread.ofVirtual().start(() -> interruptWhen(mustStop, context));
+            var interrupter = Thread.ofVirtual().start(() -> interruptWhen(interruption, context));
             try {
                 return task.apply(context, solver);
             } finally {
@@ -207,18 +226,18 @@ final class Z3 {
                 Uninterruptibles.joinUninterruptibly(interrupter);
             }
         } catch (Z3Exception e) {
-            if (isOutOfMemory.get() || shouldStop.getAsBoolean()) {
+            if (interruption.hasOccurred || interruption.shouldStop.getAsBoolean()) {
                 return Optional.empty();
             }
             throw new IllegalStateException("Z3 rejected a query: " + e.getMessage(), e);
         }
     }
 
-    private static void interruptWhen(BooleanSupplier shouldStop, Context context) {
+    private static void interruptWhen(Interruption interruption, Context context) {
         try {
             while (true) {
                 Thread.sleep(POLL_INTERVAL);
-                if (shouldStop.getAsBoolean()) {
+                if (interruption.isDue()) {
                     context.interrupt();
                 }
             }

@@ -4,7 +4,7 @@
 /// `QuorumTactics` and `ListTactics` add tactics only for the queries that need them. A tactic
 /// may withhold facts, but must never add a false one, and only "unsatisfiable" counts as a
 /// proof. Limits count Z3's work instead of time, so results are reproducible.
-/// [SessionAnswers] keeps decided answers between the proofs of `--watch` or the window.
+/// [SessionAnswers] keeps reproducible answers between the proofs of `--watch` or the window.
 ///
 /// `ModelFinder` searches for counterexamples. It is not trusted, because they are replayed.
 @NullMarked
