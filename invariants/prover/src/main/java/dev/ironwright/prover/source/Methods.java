@@ -1,7 +1,9 @@
 package dev.ironwright.prover.source;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Multimap;
+import com.google.common.collect.Multimaps;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ReturnTree;
@@ -14,9 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Name;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 
@@ -26,6 +30,10 @@ public final class Methods {
     private final Multimap<String, ExecutableElement> methodsByName = LinkedHashMultimap.create();
     private final Map<Element, Set<Element>> reachableCode = new HashMap<>();
     private final Map<List<Object>, ExecutableElement> overridesByClassAndMethod = new HashMap<>();
+
+    /// Unlike [#methodsByName], this includes implicit methods, such as the accessors of records.
+    private final Supplier<Multimap<Name, ExecutableElement>> membersByName =
+            Suppliers.memoize(this::indexMembers);
 
     Methods(SourceIndex sources) {
         this.sources = sources;
@@ -109,6 +117,20 @@ public final class Methods {
     private boolean overrides(ExecutableElement method, ExecutableElement other) {
         return sources.elements()
                 .overrides(method, other, (TypeElement) SourceIndex.ownerOf(method));
+    }
+
+    /// Returns the methods of the model's types that a call of this one may dispatch to instead.
+    List<ExecutableElement> overridesOf(ExecutableElement method) {
+        return membersByName.get().get(method.getSimpleName()).stream()
+                .filter(it -> overrides(it, method))
+                .toList();
+    }
+
+    private Multimap<Name, ExecutableElement> indexMembers() {
+        var members =
+                sources.declaredTypes().stream()
+                        .flatMap(it -> ElementFilter.methodsIn(it.getEnclosedElements()).stream());
+        return Multimaps.index(members.iterator(), ExecutableElement::getSimpleName);
     }
 
     /// Returns true if some code may use a method, a constructor or a constant.

@@ -31,7 +31,6 @@ import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
-import javax.lang.model.util.ElementFilter;
 
 /// Recognizes the expressions that cannot be a null which opaque code has returned. The solver
 /// knows no such null, so an operation that tolerates null is translated only for these.
@@ -122,13 +121,7 @@ final class NullResults {
 
     /// Returns the bodies of a method and its overrides. An implicit accessor has none.
     private Stream<Tree> implementationsOf(ExecutableElement method) {
-        var overrides =
-                sources.declaredTypes().stream()
-                        .flatMap(type ->
-                                ElementFilter.methodsIn(type.getEnclosedElements()).stream()
-                                        .filter(it ->
-                                                sources.elements().overrides(it, method, type)));
-        return Stream.concat(Stream.of(method), overrides)
+        return Stream.concat(Stream.of(method), sources.methods().overridesOf(method).stream())
                 .flatMap(it ->
                         Stream.ofNullable(
                                 sources.declarationOf(it) instanceof MethodTree tree

@@ -88,19 +88,7 @@ final class PurityCheck {
             visitType(SourceIndex.ownerOf(member));
         }
         if (member instanceof ExecutableElement method) {
-            visitOverridesOf(method);
-        }
-    }
-
-    /// Visits the methods that a call may dispatch to.
-    private void visitOverridesOf(ExecutableElement method) {
-        for (var type : sources.declaredTypes()) {
-            for (var candidate : ElementFilter.methodsIn(type.getEnclosedElements())) {
-                if (candidate.getSimpleName().equals(method.getSimpleName())
-                        && sources.elements().overrides(candidate, method, type)) {
-                    visit(candidate);
-                }
-            }
+            sources.methods().overridesOf(method).forEach(this::visit);
         }
     }
 
