@@ -11,7 +11,7 @@ import dev.ironwright.explorer.tables.NoCrashOutcomeException;
 import dev.ironwright.explorer.tables.StateVectorCodec;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.FixedTuples;
-import dev.ironwright.invariants.StateClaims;
+import dev.ironwright.invariants.claims.monitor.SingleClaimChecker;
 import dev.ironwright.protocols.AssumedBound;
 import dev.ironwright.protocols.Assumption;
 import dev.ironwright.protocols.At;
@@ -36,10 +36,8 @@ import dev.ironwright.prover.value.Translation;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -81,7 +79,8 @@ final class StateSampler {
     private final Tables tables;
     private final StateVectorCodec codec;
     private final RandomSteps steps;
-    private final Map<String, StateClaims> evaluatorsByClaim = new HashMap<>();
+    private final Supplier<SingleClaimChecker> claimChecker =
+            Suppliers.memoize(() -> new SingleClaimChecker(withClaims(List.of())));
     private final Random random = new Random(1);
     private final List<GlobalState> initialStates;
     private final List<GlobalState> reachedStates = new ArrayList<>();
@@ -322,25 +321,12 @@ final class StateSampler {
 
     /// Returns an error of a step or a claim in a reached state, other than an overflow.
     Optional<Mistake> firstError(List<ClaimType> claims) {
-        var enabled = Values.filter(claims, instance.model().claims()::contains);
-        var all = Suppliers.memoize(() -> new StateClaims(withClaims(enabled)));
         return firstStepError.or(() ->
                 walkedSteps.stream()
                         .distinct()
-                        .filter(step -> !enabled.isEmpty() && !allHold(all.get(), step))
                         .flatMap(step ->
                                 claims.stream().flatMap(claim -> errorOf(claim, step).stream()))
                         .findFirst());
-    }
-
-    /// Evaluates the claims together, which encodes the state only once.
-    private static boolean allHold(StateClaims claims, Trace trace) {
-        Translation.checkDeadline();
-        try {
-            return claims.violations(trace).isEmpty();
-        } catch (MistakeException _) {
-            return false;
-        }
     }
 
     /// Returns the exception of a claim at the end of a trace, unless it is an overflow.
@@ -498,9 +484,6 @@ final class StateSampler {
         if (!instance.model().claims().contains(claim)) {
             return Optional.empty(); // The bounds disable it.
         }
-        var evaluator =
-                evaluatorsByClaim.computeIfAbsent(
-                        claim.name(), _ -> new StateClaims(withClaims(List.of(claim))));
-        return evaluator.violations(trace).stream().map(StateClaims.Violation::tuple).findFirst();
+        return claimChecker.get().violation(claim, trace);
     }
 }
