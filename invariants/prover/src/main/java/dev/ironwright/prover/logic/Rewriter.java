@@ -3,7 +3,7 @@ package dev.ironwright.prover.logic;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -19,7 +19,18 @@ public final class Rewriter {
         @Nullable Term of(Term term);
     }
 
-    private Rewriter() {}
+    private final Replacement replacement;
+    private final UnaryOperator<Term> transformation;
+
+    /// The fresh variables of the quantifiers around the current subterm.
+    private final Map<Term, Term> renaming;
+
+    private Rewriter(
+            Replacement replacement, UnaryOperator<Term> transformation, Map<Term, Term> renaming) {
+        this.replacement = replacement;
+        this.transformation = transformation;
+        this.renaming = renaming;
+    }
 
     public static Term substitute(Term term, Map<Term, Term> substitution) {
         return replace(term, substitution::get);
@@ -27,17 +38,19 @@ public final class Rewriter {
 
     /// Replaces the outermost subterms for which there is a replacement.
     public static Term replace(Term term, Replacement replacement) {
-        return rewrite(term, replacement, UnaryOperator.identity());
+        return new Rewriter(replacement, UnaryOperator.identity(), Map.of()).rewrite(term);
     }
 
     /// Transforms each rebuilt application, innermost first.
     public static Term transform(Term term, UnaryOperator<Term> transformation) {
-        return rewrite(term, _ -> null, transformation);
+        return new Rewriter(_ -> null, transformation, Map.of()).rewrite(term);
     }
 
-    private static Term rewrite(
-            Term term, Replacement replacement, UnaryOperator<Term> transformation) {
-        var replacedTerm = replacement.of(term);
+    private Term rewrite(Term term) {
+        var replacedTerm = term.is(Operator.VARIABLE) ? renaming.get(term) : null;
+        if (replacedTerm == null) {
+            replacedTerm = replacement.of(term);
+        }
         if (replacedTerm != null) {
             return replacedTerm;
         }
@@ -45,27 +58,31 @@ public final class Rewriter {
             return term.is(Operator.YIELD) ? transformation.apply(term) : term;
         }
         if (term.is(Operator.EXISTS)) {
-            var renaming = new LinkedHashMap<Term, Term>();
-            term.argument(0)
-                    .arguments()
-                    .forEach(variable ->
-                            renaming.put(variable, Term.freshVariable(variable.isBoolean())));
-            Replacement innerReplacement =
-                    subterm ->
-                            renaming.containsKey(subterm)
-                                    ? renaming.get(subterm)
-                                    : replacement.of(subterm);
-            return Terms.exists(
-                    List.copyOf(renaming.values()),
-                    rewrite(term.argument(1), innerReplacement, transformation),
-                    rewrite(term.argument(2), innerReplacement, transformation));
+            return rewriteQuantifier(term);
         }
         assert !term.is(Operator.FORALL) : "axioms are not rewritten";
-        var arguments = new ArrayList<Term>();
-        for (var argument : term.arguments()) {
-            arguments.add(rewrite(argument, replacement, transformation));
+        var arguments = new Term[term.arguments().size()];
+        boolean isUnchanged = term.isSimplified();
+        for (int i = 0; i < arguments.length; i++) {
+            arguments[i] = rewrite(term.argument(i));
+            isUnchanged = isUnchanged && arguments[i].equals(term.argument(i));
         }
-        return transformation.apply(rebuild(term, arguments));
+        // An unchanged term already knows its free variables, and needs no simplification.
+        return transformation.apply(isUnchanged ? term : rebuild(term, List.of(arguments)));
+    }
+
+    private Term rewriteQuantifier(Term quantifier) {
+        var innerRenaming = new HashMap<>(renaming);
+        var variables = new ArrayList<Term>();
+        for (var variable : quantifier.argument(0).arguments()) {
+            variables.add(Term.freshVariable(variable.isBoolean()));
+            innerRenaming.put(variable, variables.getLast());
+        }
+        var inner = new Rewriter(replacement, transformation, innerRenaming);
+        return Terms.exists(
+                variables,
+                inner.rewrite(quantifier.argument(1)),
+                inner.rewrite(quantifier.argument(2)));
     }
 
     static Term rebuild(Term term, List<Term> arguments) {

@@ -1,7 +1,6 @@
 package dev.ironwright.prover.logic;
 
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Sets;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,51 +24,60 @@ public final class Term {
 
     private final boolean isBoolean;
     private final List<Term> arguments;
+    private final boolean isSimplified;
     private final boolean yields;
     private final int hash;
     private final long size;
 
     /// Computed on demand, because most terms are path conditions that are discarded unread.
-    private volatile @Nullable Set<Long> freeVariableIds;
+    private volatile @Nullable VariableIds freeVariableIds;
 
     private Term(
             Operator operator, String name, long number, boolean isBoolean, List<Term> arguments) {
+        this(operator, name, number, isBoolean, arguments, true);
+    }
+
+    private Term(
+            Operator operator,
+            String name,
+            long number,
+            boolean isBoolean,
+            List<Term> arguments,
+            boolean isSimplified) {
         this.operator = operator;
         this.name = name;
         this.number = number;
         this.isBoolean = isBoolean;
         this.arguments = List.copyOf(arguments);
+        this.isSimplified = isSimplified;
         long count = 1;
-        for (var argument : this.arguments) {
+        int argumentsHash = 1;
+        boolean hasYieldingArgument = false;
+        for (int i = 0; i < this.arguments.size(); i++) {
+            var argument = this.arguments.get(i);
             count += argument.size;
+            argumentsHash = 31 * argumentsHash + argument.hash;
+            hasYieldingArgument |= argument.yields;
         }
         size = Math.min(count, Integer.MAX_VALUE);
         hash =
                 31
                                 * (31 * (31 * operator.symbol().hashCode() + name.hashCode())
                                         + Long.hashCode(number))
-                        + this.arguments.hashCode();
-        yields = operator == Operator.YIELD || isBoolean && Iterables.any(arguments, Term::yields);
+                        + argumentsHash;
+        yields = operator == Operator.YIELD || isBoolean && hasYieldingArgument;
     }
 
-    private Set<Long> findFreeVariableIds() {
+    private VariableIds findFreeVariableIds() {
         if (operator == Operator.VARIABLE) {
-            return Set.of(number);
+            return VariableIds.of(number);
         }
-        var ids = Set.<Long>of();
-        for (var argument : arguments) {
-            var argumentIds = argument.freeVariableIds();
-            if (argumentIds.isEmpty()) {
-                continue;
-            }
-            if (ids.isEmpty() || argumentIds.containsAll(ids)) {
-                ids = argumentIds;
-            } else if (!ids.containsAll(argumentIds)) {
-                ids = Sets.union(ids, argumentIds).immutableCopy();
-            }
+        var ids = VariableIds.NONE;
+        for (int i = 0; i < arguments.size(); i++) {
+            ids = ids.union(argument(i).variableIds());
         }
         return operator == Operator.EXISTS || operator == Operator.FORALL
-                ? Sets.difference(ids, arguments.getFirst().freeVariableIds()).immutableCopy()
+                ? ids.minus(argument(0).variableIds())
                 : ids;
     }
 
@@ -93,8 +101,14 @@ public final class Term {
         return new Term(Operator.FUNCTION, name, 0, isBoolean, arguments);
     }
 
+    /// Replaces the arguments without simplification.
     Term withArguments(List<Term> newArguments) {
-        return new Term(operator, name, number, isBoolean, newArguments);
+        return new Term(operator, name, number, isBoolean, newArguments, is(Operator.FUNCTION));
+    }
+
+    /// Returns false if [Terms] might create another term from this operator and these arguments.
+    boolean isSimplified() {
+        return isSimplified;
     }
 
     /// Returns the number of subterms, with repetitions.
@@ -159,6 +173,15 @@ public final class Term {
     }
 
     public Set<Long> freeVariableIds() {
+        return variableIds();
+    }
+
+    /// Returns true if the terms have a free variable in common.
+    boolean sharesVariableWith(Term other) {
+        return variableIds().commonCount(other.variableIds()) > 0;
+    }
+
+    private VariableIds variableIds() {
         var ids = freeVariableIds;
         if (ids == null) {
             ids = findFreeVariableIds();

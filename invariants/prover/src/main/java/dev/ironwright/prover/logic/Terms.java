@@ -1,6 +1,5 @@
 package dev.ironwright.prover.logic;
 
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,17 +41,40 @@ public final class Terms {
     }
 
     private static Term junction(Operator operator, Term identity, List<Term> operands) {
+        // Most junctions combine failure conditions, of which most are literals.
+        var onlyOperand = identity;
+        int operandCount = 0;
+        for (var operand : operands) {
+            if (operand.is(identity.operator())) {
+                continue;
+            }
+            if (operand.isTrue() || operand.isFalse()) {
+                return operand;
+            }
+            onlyOperand = operand;
+            operandCount++;
+        }
+        return operandCount <= 1 && onlyOperand.isSimplified()
+                ? onlyOperand
+                : flatJunction(operator, identity, operands);
+    }
+
+    private static Term flatJunction(Operator operator, Term identity, List<Term> operands) {
         var flatOperands = new LinkedHashSet<Term>();
-        operands.forEach(operand ->
-                flatOperands.addAll(operand.is(operator) ? operand.arguments() : List.of(operand)));
+        for (var operand : operands) {
+            if (operand.is(operator)) {
+                flatOperands.addAll(operand.arguments());
+            } else {
+                flatOperands.add(operand);
+            }
+        }
         flatOperands.remove(identity);
-        boolean hasComplementaryPair =
-                flatOperands.stream()
-                        .anyMatch(operand ->
-                                operand.is(Operator.NOT)
-                                        && flatOperands.contains(operand.argument(0)));
-        if (hasComplementaryPair || flatOperands.contains(not(identity))) {
-            return not(identity);
+        for (var operand : flatOperands) {
+            if (operand.isTrue()
+                    || operand.isFalse()
+                    || operand.is(Operator.NOT) && flatOperands.contains(operand.argument(0))) {
+                return not(identity);
+            }
         }
         return switch (flatOperands.size()) {
             case 0 -> identity;
@@ -294,15 +316,11 @@ public final class Terms {
             }
         }
         var binder = Term.apply(Operator.VARIABLES, false, variables);
-        var conjunctsByIndependence =
+        var conjunctsByDependence =
                 body.conjuncts().stream()
-                        .collect(
-                                Collectors.partitioningBy(conjunct ->
-                                        Collections.disjoint(
-                                                conjunct.freeVariableIds(),
-                                                binder.freeVariableIds())));
-        var dependentBody = and(conjunctsByIndependence.getOrDefault(false, List.of()));
-        var independentBody = and(conjunctsByIndependence.getOrDefault(true, List.of()));
+                        .collect(Collectors.partitioningBy(binder::sharesVariableWith));
+        var dependentBody = and(conjunctsByDependence.getOrDefault(true, List.of()));
+        var independentBody = and(conjunctsByDependence.getOrDefault(false, List.of()));
         if (dependentBody.isTrue() && guard.is(Operator.BELOW)) {
             return and(independentBody, less(ZERO, guard.argument(1)));
         }
