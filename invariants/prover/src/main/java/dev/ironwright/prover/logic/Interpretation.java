@@ -1,6 +1,7 @@
 package dev.ironwright.prover.logic;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +21,7 @@ public final class Interpretation {
 
     private final Map<String, Map<List<Long>, Long>> tablesByFunction = new HashMap<>();
     private final Map<String, ToLongFunction<List<Long>>> computedFunctions;
-    private final Map<Long, Long> valuesByVariableId = new HashMap<>();
+    private final Map<Term, Long> valuesByVariable = new HashMap<>();
     private final Aggregates aggregates;
     private final Functions defaults;
     private final Random random = new Random(1);
@@ -86,17 +87,17 @@ public final class Interpretation {
 
     /// Runs a task in which the variables have values, so that terms may contain them.
     public <T> T with(List<Term> variables, List<Long> values, Supplier<T> task) {
-        var outerValues = new HashMap<Long, Long>();
+        var outerValues = new HashMap<Term, Long>();
         for (int i = 0; i < variables.size(); i++) {
-            var outerValue = valuesByVariableId.put(variables.get(i).value(), values.get(i));
+            var outerValue = valuesByVariable.put(variables.get(i), values.get(i));
             if (outerValue != null) {
-                outerValues.putIfAbsent(variables.get(i).value(), outerValue);
+                outerValues.putIfAbsent(variables.get(i), outerValue);
             }
         }
         try {
             return task.get();
         } finally {
-            valuesByVariableId.putAll(outerValues);
+            valuesByVariable.putAll(outerValues);
         }
     }
 
@@ -115,7 +116,7 @@ public final class Interpretation {
     private long apply(Term term) {
         return switch (term.operator()) {
             case NUMBER -> term.value();
-            case VARIABLE -> Objects.requireNonNull(valuesByVariableId.get(term.value()));
+            case VARIABLE -> Objects.requireNonNull(valuesByVariable.get(term));
             case FUNCTION -> evaluateFunction(term);
             case CONDITIONAL -> operand(term, satisfies(term.argument(0)) ? 1 : 2);
             case PLUS -> operand(term, 0) + operand(term, 1);
@@ -150,15 +151,15 @@ public final class Interpretation {
 
     private List<Long> operands(Term term) {
         var values = new ArrayList<Long>(term.arguments().size());
-        for (var argument : term.arguments()) {
-            values.add(evaluate(argument));
+        for (int i = 0; i < term.arguments().size(); i++) {
+            values.add(operand(term, i));
         }
         return values;
     }
 
     private boolean hasOperandWithValue(Term junction, boolean value) {
-        for (var argument : junction.arguments()) {
-            if (satisfies(argument) == value) {
+        for (int i = 0; i < junction.arguments().size(); i++) {
+            if (satisfies(junction.argument(i)) == value) {
                 return true;
             }
         }
@@ -168,9 +169,8 @@ public final class Interpretation {
     private boolean holdsForSampledValues(Term axiom) {
         for (int i = 0; i < SAMPLES_PER_AXIOM; i++) {
             for (var variable : axiom.argument(0).arguments()) {
-                valuesByVariableId.put(
-                        variable.value(),
-                        random.nextLong(variable.isBoolean() ? 2 : SAMPLED_VALUE_LIMIT));
+                valuesByVariable.put(
+                        variable, random.nextLong(variable.isBoolean() ? 2 : SAMPLED_VALUE_LIMIT));
             }
             if (!satisfies(axiom.argument(2))) {
                 return false;
@@ -185,6 +185,11 @@ public final class Interpretation {
         if (computedFunction != null) {
             return computedFunction.applyAsLong(arguments);
         }
+        var storedValue =
+                tablesByFunction.getOrDefault(application.name(), Map.of()).get(arguments);
+        if (storedValue != null) {
+            return storedValue;
+        }
         var listed = aggregates.familyListedBy(application).orElse(null);
         if (listed != null) {
             return with(
@@ -192,16 +197,16 @@ public final class Interpretation {
                     arguments,
                     () -> nthOf(listed.body(), arguments.getLast()));
         }
-        var table = tableOf(application.name());
         var family = aggregates.familyOf(application).orElse(null);
-        if (family != null && !table.containsKey(arguments)) {
-            for (int i = 0; i < arguments.size(); i++) {
-                valuesByVariableId.put(family.parameters().get(i).value(), arguments.get(i));
-            }
-            table.put(arguments, evaluateAggregate(family.operator(), family.body()));
+        if (family == null) {
+            return defaults.valueOf(application.name(), arguments);
         }
-        var value = table.get(arguments);
-        return value != null ? value : defaults.valueOf(application.name(), arguments);
+        for (int i = 0; i < arguments.size(); i++) {
+            valuesByVariable.put(family.parameters().get(i), arguments.get(i));
+        }
+        long value = evaluateAggregate(family.operator(), family.body());
+        tableOf(application.name()).put(arguments, value);
+        return value;
     }
 
     private long evaluateAggregate(Operator operator, Term body) {
@@ -245,7 +250,7 @@ public final class Interpretation {
         var guard = quantifier.argument(1);
         if (guard.is(Operator.BELOW)) {
             for (long index = 0, length = operand(guard, 1); index < length; index++) {
-                valuesByVariableId.put(variables.getFirst().value(), index);
+                valuesByVariable.put(variables.getFirst(), index);
                 if (test.getAsBoolean()) {
                     return true;
                 }
@@ -254,22 +259,33 @@ public final class Interpretation {
         }
         var relation = guard.is(Operator.LESS) ? guard.argument(1) : guard;
         if (relation.argument(0).is(Operator.FUNCTION)
-                && !relation.argument(0).anySubterm(variables::contains)) {
+                && !relation.argument(0).sharesVariableWith(quantifier.argument(0))) {
             evaluate(relation.argument(0)); // It may be a call, whose evaluation fills the table.
         }
-        var rows = tableOf(relation.name()).keySet();
+        var rows = tablesByFunction.getOrDefault(relation.name(), Map.of());
         if (rows.isEmpty()) {
             return false;
         }
-        var columns = variables.stream().mapToInt(relation.arguments()::indexOf).toArray();
-        for (var row : new ArrayList<>(rows)) {
+        var columns = new int[variables.size()];
+        Arrays.setAll(columns, i -> relation.arguments().indexOf(variables.get(i)));
+        for (var row : new ArrayList<>(rows.keySet())) {
             for (int i = 0; i < columns.length; i++) {
-                valuesByVariableId.put(variables.get(i).value(), row.get(columns[i]));
+                valuesByVariable.put(variables.get(i), row.get(columns[i]));
             }
-            if (operands(relation).equals(row) && test.getAsBoolean()) {
+            if (hasOperands(relation, row) && test.getAsBoolean()) {
                 return true;
             }
         }
         return false;
+    }
+
+    /// Evaluates all operands even after a difference, because one may be a call that is validated.
+    private boolean hasOperands(Term application, List<Long> values) {
+        boolean areEqual = application.arguments().size() == values.size();
+        for (int i = 0; i < application.arguments().size(); i++) {
+            long value = operand(application, i);
+            areEqual = areEqual && value == values.get(i);
+        }
+        return areEqual;
     }
 }
