@@ -107,8 +107,9 @@
     <tests.forks>1C</tests.forks>
     <!-- Default tests are too short to benefit from the optimizing compiler. -->
     <quick.jvm>-XX:TieredStopAtLevel=1</quick.jvm>
-    <!-- So are the integration tests, except in the modules that set this to optimizing.jvm; see docs/internals/contributing.md. -->
+    <!-- So are the next two tiers, except in the modules that set these to optimizing.jvm; see docs/internals/contributing.md. -->
     <integration.jvm>-XX:TieredStopAtLevel=1</integration.jvm>
+    <extended.jvm>${integration.jvm}</extended.jvm>
     <!-- The optimizing compiler, with the budget of .mvn/java.options. -->
     <optimizing.jvm>
       -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=8000
@@ -729,7 +730,7 @@
       <properties>
         <tests.included>extended</tests.included>
         <tests.excluded>long,stress</tests.excluded>
-        <quick.jvm>${integration.jvm}</quick.jvm>
+        <quick.jvm>${extended.jvm}</quick.jvm>
       </properties>
     </profile>
     <profile>

@@ -22,7 +22,6 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
-    <integration.jvm>${optimizing.jvm}</integration.jvm>
   </properties>
 
   <dependencies>

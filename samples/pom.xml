@@ -18,7 +18,7 @@
   <properties>
     <!-- The other files that the tests read; see config/test-inputs. -->
     <tests.inputs>course samples</tests.inputs>
-    <integration.jvm>${optimizing.jvm}</integration.jvm>
+    <extended.jvm>${optimizing.jvm}</extended.jvm>
   </properties>
 
   <dependencies>

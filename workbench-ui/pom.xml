@@ -28,7 +28,6 @@
     <tests.collector>-XX:+UseParallelGC</tests.collector>
     <!-- JavaFX's own headless platform: no display and no packages needed, and more frames a second than one shows. -->
     <tests.jvm>-ea -Dglass.platform=Unpainted -Djavafx.animation.pulse=240 -Dprism.order=sw -Djava.awt.headless=true --enable-native-access=ALL-UNNAMED</tests.jvm>
-    <integration.jvm>${optimizing.jvm}</integration.jvm>
   </properties>
 
   <dependencies>

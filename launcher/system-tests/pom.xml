@@ -26,7 +26,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
-    <integration.jvm>${optimizing.jvm}</integration.jvm>
+    <extended.jvm>${optimizing.jvm}</extended.jvm>
   </properties>
 
   <dependencies>
