@@ -172,6 +172,7 @@ class InductTest {
         assertEquals(exit, run.exit(), run.out() + run.err());
     }
 
+    @Tag("extended")
     @Test
     void expiredTimeLimitGivesVerdictUnknown() {
         var run = induct(proof("--max-time", "1ms", "--format", "json"));
@@ -230,6 +231,7 @@ class InductTest {
         assertEquals("unreachable", counterexample.get("reach").getAsString());
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource(
             textBlock =
@@ -297,6 +299,7 @@ class InductTest {
                 run::out);
     }
 
+    @Tag("extended")
     @Test
     void proposedLemmaCompilesInTheModelAndHolds() throws IOException {
         var file = Files.writeString(folder.resolve("Token.java"), TOKEN);

@@ -75,7 +75,7 @@ class ProofsTest {
         assertEquals(ProofOutcome.Undecided.Cause.SOLVER, outcome.cause());
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @MethodSource("provableSamples")
     void sampleIsProvedWithoutOptions(String sample, List<String> claimNames) {

@@ -70,7 +70,7 @@ class RecheckedProofsTest {
         recheck("paxos", ProofRequest.DEFAULT);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void livenessProofIsConfirmed() throws Exception {
         var names = recheck("peterson", ProofRequest.DEFAULT.withLiveness(true));

@@ -95,7 +95,7 @@ class ChannelProofsTest {
         return edited(MIRROR, "Network.ORDERED", network);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void handwrittenLemmasProveAStreamOverConnections() {
         var report = prove(withMembers(over(CONNECTIONS), LEMMAS));

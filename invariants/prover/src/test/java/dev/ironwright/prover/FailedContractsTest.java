@@ -124,6 +124,7 @@ class FailedContractsTest {
                         """));
     }
 
+    @Tag("extended")
     @Test
     void recursionUpToAnArgumentSuggestsInduction() {
         var members =
@@ -142,6 +143,7 @@ class FailedContractsTest {
         assertUnproved("byInduction", members.replace("claim", "@Proof claim"));
     }
 
+    @Tag("extended")
     @Test
     void loopUpToAnArgumentIsTestedAndSuggestsAnInvariant() {
         var report =

@@ -106,6 +106,7 @@ class FailedProofsTest {
     }
 
     /// Java stops at the first element, so it never divides by zero.
+    @Tag("extended")
     @Test
     void counterexampleThatJavaDoesNotConfirmLeavesTheVerdictUnknown() {
         var report =
@@ -124,7 +125,6 @@ class FailedProofsTest {
                         .isConfirmed());
     }
 
-    @Tag("extended")
     @Test
     void boundsOfTheSolversCounterexampleAreSearchedForAViolation() {
         var source =

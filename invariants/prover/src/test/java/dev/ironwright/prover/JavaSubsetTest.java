@@ -165,6 +165,7 @@ class JavaSubsetTest {
                 """);
     }
 
+    @Tag("extended")
     @Test
     void filteredListKeepsItsOrder() {
         assertResults(

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests messages with collections and sealed types, loops that send, and initializers that choose or send.
-@Tag("integration")
+@Tag("extended")
 class MessageProofsTest {
     private static final String RELAY =
             """
@@ -74,7 +74,6 @@ class MessageProofsTest {
             }
             """;
 
-    @Tag("extended")
     @ParameterizedTest
     @EnumSource(names = {"UNORDERED", "ORDERED_LOSSY"})
     void tokenWithCollectionsIsProvedUnique(Network network) {

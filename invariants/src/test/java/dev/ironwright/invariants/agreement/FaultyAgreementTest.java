@@ -19,7 +19,7 @@ class FaultyAgreementTest {
 
     private static final int SEEDS = 10;
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @EnumSource(names = "CONNECTIONS", mode = EnumSource.Mode.EXCLUDE)
     void checkerMatchesReferenceExplorerUnderFaults(Network network) {

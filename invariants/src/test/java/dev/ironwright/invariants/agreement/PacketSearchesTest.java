@@ -89,7 +89,7 @@ class PacketSearchesTest {
                 : List.of(Findings.of(report), report.verdict());
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource({"Contains, true", "Matches, true", "Iterates, false", "Collects, false"})
     void cachingSkipsMostEvaluationsOfClaimThatOnlyQueriesPackets(String claim, boolean cacheable) {

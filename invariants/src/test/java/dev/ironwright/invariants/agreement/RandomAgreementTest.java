@@ -73,7 +73,7 @@ class RandomAgreementTest {
         assertTrue(Quantiles.median().compute(counts) >= 1_000, counts::toString);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @NetworksWithoutConnections
     void checkerMatchesReferenceExplorerOnSmallStateSpaces(Network network) {

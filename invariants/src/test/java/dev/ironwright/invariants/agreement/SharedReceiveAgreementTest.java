@@ -31,7 +31,7 @@ class SharedReceiveAgreementTest {
         assertAgreement(LongStream.of(1), Network.UNORDERED, 4);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @EnumSource
     void searchesMatchReferenceWithEveryFeature(Network network) {

@@ -90,7 +90,7 @@ class SymmetryAgreementTest {
                 faultKind);
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @EnumSource
     void reductionVisitsOneStatePerOrbitUnderFaults(Network network) {
@@ -150,7 +150,7 @@ class SymmetryAgreementTest {
     }
 
     /// In eager mode, all workers take part in the symmetry check of every level.
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @NetworksWithoutConnections
     void severalWorkersCheckTheSameStepsAsOne(Network network) {

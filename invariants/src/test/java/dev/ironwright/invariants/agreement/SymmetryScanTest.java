@@ -246,19 +246,31 @@ class SymmetryScanTest {
     }
 
     @Test
+    void fewRandomPipelinesThatAreEstablishedPassCompleteVerification() {
+        var _ = verifyEstablishedPipelines(20);
+    }
+
+    @Tag("extended")
+    @Test
     void randomPipelinesThatAreEstablishedPassCompleteVerification() {
+        int established = verifyEstablishedPipelines(80);
+        assertTrue(established > 5 && established < 80);
+    }
+
+    /// Returns how many of the pipelines the scan has established as symmetric.
+    private int verifyEstablishedPipelines(int count) {
         var random = Seeds.random(1);
-        var pipelines = Stream.generate(() -> pipeline(random)).limit(80).toList();
+        var pipelines = Stream.generate(() -> pipeline(random)).limit(count).toList();
         var model = compile(pipelines);
         var obstacles = obstacles(model, pipelines.size());
         var established =
                 IntStream.range(0, pipelines.size())
                         .filter(i -> obstacles.get(i).isEmpty())
                         .toArray();
-        assertTrue(established.length > 5 && established.length < pipelines.size());
         for (int i : established) {
             assertTrue(passesCompleteVerification(model, i), pipelines.get(i));
         }
+        return established.length;
     }
 
     private static String pipeline(Random random) {

@@ -36,7 +36,7 @@ class FullDiskTest {
 
     @TempDir Path folder;
 
-    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @NetworksWithoutConnections
     void searchStoppedByFullDiskResumesOnLargerDisk(Network network) throws IOException {

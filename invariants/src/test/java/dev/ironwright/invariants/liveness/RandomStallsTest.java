@@ -44,7 +44,7 @@ class RandomStallsTest {
                 String.join(" ", seen));
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void everyLassoIsRealUnderFairLoss() {
         Sweeps.forEach(

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Tests that a counterexample is a branch, which the user can leave and return to.
-@Tag("integration")
+@Tag("extended")
 class CheckedBranchWindowTest {
 
     @Test

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Tests starting a cluster, sending requests and restarting a server from the Cluster page.
-@Tag("integration")
+@Tag("extended")
 class ClusterWindowTest {
 
     @Test
@@ -71,7 +71,6 @@ class ClusterWindowTest {
     }
 
     /// In the last line of these stored logs, a host fails to take the lock.
-    @Tag("extended")
     @Test
     void conformanceMismatchInStepLogsOpensAsATrace() throws URISyntaxException {
         var logs = Path.of(ClusterWindowTest.class.getResource("wrong-steps").toURI());

@@ -23,7 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Gives the Paxos lecture to a class that asks questions.
-@Tag("integration")
+@Tag("extended")
 class DetourWindowTest {
 
     @Test

@@ -161,6 +161,7 @@ class LectureWindowTest {
         window.press(KeyCode.ESCAPE);
     }
 
+    @Tag("extended")
     @Test
     void viewChangeLessonCanBeFollowedWithItsDocumentedKeys(@TempDir Path folder) throws Exception {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {

@@ -58,6 +58,7 @@ class ViewChangeWindowTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void raftChangesLeaderWithinTenClicks() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {

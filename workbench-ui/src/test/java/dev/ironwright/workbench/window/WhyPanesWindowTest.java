@@ -18,10 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Checks the explanation shown for each kind of failed claim.
-@Tag("integration")
+@Tag("extended")
 class WhyPanesWindowTest {
 
-    @Tag("extended")
     @ParameterizedTest(name = "{0}")
     @CsvSource(
             delimiter = '|',

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /// Tests `.ci/check-protocols`, the script behind the GitHub Action.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a shell script")
-@Tag("integration")
+@Tag("extended")
 class CheckProtocolsTest {
 
     private static final Path TEMPLATE =
@@ -43,7 +43,6 @@ class CheckProtocolsTest {
         }
     }
 
-    @Tag("extended")
     @Test
     void summaryNamesTheLimitThatStoppedTheSearch() throws Exception {
         assertEquals(1, check("--max-states 3", "lock"));
@@ -51,7 +50,6 @@ class CheckProtocolsTest {
         assertTrue(summary().contains("--max-states"), summary());
     }
 
-    @Tag("extended")
     @Test
     void anExpectedViolationIsNotReportedAsHolding() throws Exception {
         assertEquals(0, check("--set hosts=3 --expect violated", "lock:forgets-the-epoch"));
@@ -60,14 +58,12 @@ class CheckProtocolsTest {
         assertFalse(summary().contains("` holds"), summary());
     }
 
-    @Tag("extended")
     @Test
     void summaryNamesAnUnexpectedVerdict() throws Exception {
         assertEquals(1, check("--expect=deadlock", "lock"));
         assertTrue(summary().contains("Expected the verdict deadlock, but found holds"), summary());
     }
 
-    @Tag("extended")
     @Test
     void summaryNamesTheExceptionThatAnActionThrows() throws Exception {
         var source =
@@ -79,7 +75,6 @@ class CheckProtocolsTest {
         assertTrue(summary().contains("IllegalStateException"), summary());
     }
 
-    @Tag("extended")
     @Test
     void anEmptyFolderIsReportedInTheSummary() throws Exception {
         assertEquals(2, check("", Files.createDirectory(folder.resolve("empty")).toString()));

@@ -175,7 +175,7 @@ class CourseWindowTest {
         }
     }
 
-    @Tag("integration")
+    @Tag("extended")
     @Test
     void paxosLectureShowsFiveStepsAndAReasonForEachAnswerThenContinuesWithTheDuel() {
         try (var window = openStartPage(Theme.LIGHT)) {
