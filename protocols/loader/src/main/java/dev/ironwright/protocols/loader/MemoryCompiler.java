@@ -202,12 +202,17 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
                                 null,
                                 compilationUnits);
         if (IS_INTERRUPTIBLE.isBound()) {
-            ((JavacTask) task).addTaskListener(new InterruptCheck());
+            InterruptCheck.addTo(task);
         }
         return task;
     }
 
+    /// Only this class uses javac's own API, so that the outer one loads without a compiler.
     private static final class InterruptCheck implements TaskListener {
+        static void addTo(JavaCompiler.CompilationTask task) {
+            ((JavacTask) task).addTaskListener(new InterruptCheck());
+        }
+
         @Override
         public void started(TaskEvent event) {
             if (Thread.currentThread().isInterrupted()) {
