@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Corrects a machine whose replicas cannot execute a request.
-@Tag("integration")
+@Tag("extended")
 class HaltedServiceTest {
 
     /// Exhausts the heap for the command 0, unless a test has granted memory.
@@ -65,7 +65,6 @@ class HaltedServiceTest {
         return folder.resolve("replica" + server).resolve("halted");
     }
 
-    @Tag("extended")
     @Test
     void correctedCodeExecutesTheRequestOnceAllMembersRunIt() throws IOException {
         try (var cluster = startWithTotal()) {
@@ -119,7 +118,6 @@ class HaltedServiceTest {
         }
     }
 
-    @Tag("extended")
     @Test
     void killedServersNeedTheMarkAndOneStartOfThePreviousCode() throws IOException {
         try (var cluster = startWithTotal()) {

@@ -223,6 +223,7 @@ class SimulatedServicesTest {
         }
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource({"IRON_RSL", "RAFT_SERVICE"})
     void stepLogsOfCrashingServersConform(Service service) throws IOException {

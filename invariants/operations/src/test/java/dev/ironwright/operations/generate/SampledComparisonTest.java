@@ -122,6 +122,7 @@ class SampledComparisonTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void modelErrorAndHugeDomainAreReportedWithoutFailingTheExport() {
         var result =
