@@ -48,6 +48,7 @@ while (-not $training.WaitForExit(200)) {
 }
 if ($training.ExitCode -eq 0 -and (Test-Path -LiteralPath "$cache.part")) {
     [IO.File]::Move("$cache.part", $cache)
+    [IO.File]::Delete("$cache.log")
     exit
 }
 $retry = 'after this command'

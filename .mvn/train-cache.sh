@@ -72,7 +72,11 @@ run_training() {
     touch -c "$wanted.lock"
     sleep 1
   done
-  wait $! && [ -s "$cache_name" ] && { sync "$cache_name" || true; } && mv "$cache_name" "$wanted" && return
+  wait $! || { echo "The training exited with status $?." >>log && rm -f "$cache_name"; }
+  if [ -s "$cache_name" ] && { sync "$cache_name" || true; } && mv "$cache_name" "$wanted"; then
+    rm -f "$wanted.log" "$wanted.paused"
+    return
+  fi
   is_current_build || return
   retry='after this command'
   [ ! -e "$wanted.log" ] || { retry='in an hour' && touch "$wanted.paused"; }

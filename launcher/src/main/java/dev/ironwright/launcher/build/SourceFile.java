@@ -2,6 +2,7 @@ package dev.ironwright.launcher.build;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ record SourceFile(String path) {
         }
         for (var tree : trees) {
             if (Files.exists(tree)) {
-                try (var files = Files.walk(tree)) {
+                try (var files = Files.walk(tree, FileVisitOption.FOLLOW_LINKS)) {
                     files.filter(Files::isRegularFile).forEach(paths::add);
                 }
             }
@@ -49,7 +50,8 @@ record SourceFile(String path) {
                 .map(it -> root.relativize(it).toString().replace(File.separatorChar, '/'))
                 .filter(it -> !it.startsWith("docs/internals/"))
                 .map(SourceFile::new)
-                // Editors keep their backups next to the Java files.
+                // Editors keep their backups next to the sources.
+                .filter(it -> !it.path.endsWith("~") && !it.path.endsWith(".swp"))
                 .filter(it -> it.isJava() || !it.isUnder(JAVA))
                 .toList();
     }

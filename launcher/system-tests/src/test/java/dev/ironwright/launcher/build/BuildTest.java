@@ -55,6 +55,7 @@ class BuildTest {
         assertTrue(output().endsWith("\nBuilding Ironwright … protocols\n"), output());
         date("launcher/src/main/Source.java", Duration.ofSeconds(1));
         write("launcher/src/main/java/.Source.java.swp", "an editor's file");
+        write("docs/.page.md.swp", "an editor's file");
         assertEquals(0, build());
         assertEquals(1, runs());
         assertTrue(Files.exists(root.resolve("launcher/target/ironwright/ironwright.jar")));

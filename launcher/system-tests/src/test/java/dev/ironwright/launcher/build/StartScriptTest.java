@@ -57,13 +57,18 @@ class StartScriptTest {
         write("docs/README.md", "");
         write("samples/tutorial/Failover.java", "");
         write("explorer/src/main/Source.java", "");
+        write("elsewhere/Linked.java", "");
+        Files.createSymbolicLink(
+                root.resolve("explorer/src/main/Linked.java"),
+                root.resolve("elsewhere/Linked.java"));
         write(STAMP, "");
     }
 
-    @Test
-    void sourceThatIsReplacedByAnOlderCopyStartsTheBuild() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"explorer/src/main/Source.java", "elsewhere/Linked.java"})
+    void sourceThatIsReplacedByAnOlderCopyStartsTheBuild(String path) throws Exception {
         assertFalse(String.join(" ", start(Map.of(), "list")).contains("Build.java"));
-        var source = root.resolve("explorer/src/main/Source.java");
+        var source = root.resolve(path);
         var buildTime = Files.getLastModifiedTime(root.resolve(STAMP));
         // The file system's clock advances in ticks.
         do {
