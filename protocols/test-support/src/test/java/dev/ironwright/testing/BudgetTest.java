@@ -9,6 +9,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 
@@ -52,6 +53,21 @@ class BudgetTest {
     void slowClassMustBeRecordedInEachOfItsTiers(String name, String tier) throws Exception {
         var output = check(1, RECORD.replaceAll(".* " + name + " .* " + tier + "\n", ""));
         assertTrue(output.contains(name + " has no line for the tier " + tier), output);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-9 1 p.OtherTest a push",
+                "3,000 1 p.OtherTest a push",
+                "9 1 p.OtherTest a Push",
+                "9 p.OtherTest a push",
+                "0 1 p.BothTest a push",
+                "<<<<<<< HEAD"
+            })
+    void malformedOrRepeatedLineIsRejected(String line) throws Exception {
+        var output = check(1, RECORD + line + "\n");
+        assertTrue(output.startsWith("FAILED: config/cpu-times.txt:5 is malformed"), output);
     }
 
     private String check(int expectedStatus, String record) throws Exception {
