@@ -1,7 +1,5 @@
 package dev.ironwright.explorer;
 
-import dev.ironwright.protocols.HostId;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -13,7 +11,7 @@ import java.util.stream.Stream;
 /// @param forecast the estimated size of the state space, if a limit stopped the search
 /// @param edge where constraints and the clock bound truncated the state space
 /// @param further the additional verdicts of a search that continued after the first violation
-/// @param unknownHosts the ids in states and packets that belong to no host
+/// @param strayValues the values that contradict the model's declarations
 /// @param uncheckedClaims the names of the liveness claims that the verdict does not cover
 /// @param foundAtRandom whether a random search found the counterexample before the main search did
 public record Remarks(
@@ -21,7 +19,7 @@ public record Remarks(
         Optional<Forecast> forecast,
         Edge edge,
         List<Verdict> further,
-        List<HostId> unknownHosts,
+        StrayValues strayValues,
         List<String> uncheckedClaims,
         boolean foundAtRandom) {
 
@@ -32,13 +30,12 @@ public record Remarks(
                     Optional.empty(),
                     Edge.NONE,
                     List.of(),
-                    List.of(),
+                    StrayValues.NONE,
                     List.of(),
                     false);
 
     public Remarks {
         further = List.copyOf(further);
-        unknownHosts = List.copyOf(unknownHosts);
         uncheckedClaims = List.copyOf(uncheckedClaims);
     }
 
@@ -55,14 +52,14 @@ public record Remarks(
                 forecast,
                 edge,
                 additionalVerdicts,
-                unknownHosts,
+                strayValues,
                 uncheckedClaims,
                 foundAtRandom);
     }
 
     /// Returns a copy with the given unchecked claims.
     public Remarks withUncheckedClaims(List<String> names) {
-        return new Remarks(shrunkFrom, forecast, edge, further, unknownHosts, names, foundAtRandom);
+        return new Remarks(shrunkFrom, forecast, edge, further, strayValues, names, foundAtRandom);
     }
 
     Remarks withForecast(Forecast newForecast) {
@@ -71,7 +68,7 @@ public record Remarks(
                 Optional.of(newForecast),
                 edge,
                 further,
-                unknownHosts,
+                strayValues,
                 uncheckedClaims,
                 foundAtRandom);
     }

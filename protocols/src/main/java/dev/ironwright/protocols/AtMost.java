@@ -9,6 +9,7 @@ import java.lang.annotation.Target;
 /// a numeric member of the bounds.
 ///
 /// Only inductive invariant checking uses it, to enumerate states that may be unreachable.
+/// A search only warns of a larger collection.
 ///
 /// ```java
 /// record History(@AtMost("lastEpoch") List<HostId> holders)

@@ -12,7 +12,8 @@ import java.lang.annotation.Target;
 /// ```
 ///
 /// `prove` assumes the minimum, but the maximum only with `--keep-maximum`. On a component of
-/// a state or message, the range is the domain for `induct` and `infer`, and is not enforced.
+/// a state or message, the range is the domain for `induct` and `infer`. It does not limit a
+/// search, which warns of a value outside it.
 @Target(ElementType.RECORD_COMPONENT)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Range {

@@ -375,6 +375,29 @@ final class Obligations {
                                 name, _ -> system.stepsFrom(unorderedState, name)));
     }
 
+    /// Returns true if a short query shows that a claim holds in every state, or for every pair of
+    /// states, whatever the protocol does.
+    boolean isTautology(SymbolicClaim claim) {
+        // The state of the obligations has the guessed roles, which are facts about the protocol.
+        var before = system.arbitraryState("", Map.of());
+        Supplier<Term> holds =
+                () ->
+                        claim.isStateInvariant()
+                                ? claim.holdsIn(before)
+                                : Terms.and(
+                                        claim.holdsInitially(before),
+                                        claim.holdsForStep(
+                                                before, system.arbitraryState("next.", Map.of())));
+        var violation = Terms.not(Failures.attempt(holds).result());
+        return solver.unrecorded()
+                .refute(
+                        claim.name() + " is a tautology",
+                        formulasOf(Set.of()),
+                        violation,
+                        Effort.QUICK)
+                .isProved();
+    }
+
     /// Checks proved invariants against vacuity. They hold initially, so they must be consistent.
     void requireConsistent(List<? extends Property> invariants) {
         var contracts = new ContractScope(translated.contracts());

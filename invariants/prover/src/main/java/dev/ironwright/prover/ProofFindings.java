@@ -25,6 +25,7 @@ import java.util.Optional;
 /// @param fixedBounds the bounds that the request or the model's annotations fix
 /// @param requestedClaims the claims that were to be proved, without the lemmas that they name
 /// @param sampledClaims the claims of the theorem that were evaluated in a sampled state
+/// @param tautologies the requested claims that hold without any invariant or step
 /// @param sufficesForExport whether the whole theorem is proved, and an export needs no more
 /// @param skew the limit on the difference between clocks, if the proof assumes one
 /// @param opaqueCode present if the proof assumes that some code is well behaved
@@ -40,6 +41,7 @@ public record ProofFindings(
         Map<String, String> fixedBounds,
         List<String> requestedClaims,
         List<String> sampledClaims,
+        List<String> tautologies,
         boolean sufficesForExport,
         Optional<AssumedSkew> skew,
         Optional<OpaqueAssumption> opaqueCode) {
@@ -125,6 +127,7 @@ public record ProofFindings(
                 Optional.empty(),
                 List.of(),
                 Map.of(),
+                List.of(),
                 List.of(),
                 List.of(),
                 false,

@@ -60,6 +60,7 @@ final class ProofProgress {
     private List<String> validatedBounds = List.of();
 
     private List<String> sampledClaims = List.of();
+    private List<String> tautologies = List.of();
     private Conclusion conclusion = Conclusion.NONE;
 
     /// Present once the safety claims are proved, if liveness claims remain.
@@ -141,6 +142,10 @@ final class ProofProgress {
         sampledClaims = claims;
     }
 
+    synchronized void recordTautologies(List<String> claims) {
+        tautologies = claims;
+    }
+
     synchronized boolean isValidated() {
         return !validatedBounds.isEmpty();
     }
@@ -202,6 +207,7 @@ final class ProofProgress {
                         subject.fixedBounds,
                         subject.requestedClaims,
                         sampledClaims,
+                        tautologies,
                         proved.sufficesForExport,
                         subject.skew,
                         opaqueAssumption());

@@ -4,6 +4,7 @@ import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.ResolvedSources;
+import dev.ironwright.protocols.model.Model;
 import dev.ironwright.prover.ProofOutcome.Undecided;
 import dev.ironwright.prover.ProofRequest.Searches;
 import dev.ironwright.prover.contract.BrokenContractException;
@@ -296,6 +297,9 @@ final class ProofRun {
                 progress.recordShortCheck(Optional.of(check));
             }
         }
+        if (progress.shortCheck().isPresent() && !translated.isDraft()) {
+            progress.recordTautologies(tautologiesAmong(search.claims(), translated, obligations));
+        }
         search.claims()
                 .forEach(it ->
                         contractsByClaim.put(it.name(), obligations.contractsUnder(List.of(it))));
@@ -304,6 +308,19 @@ final class ProofRun {
             progress.keepSafetyProof(outcome, translated.describeAssumptions());
         }
         return Optional.empty();
+    }
+
+    /// A lemma may state a fact of arithmetic, unless the theorem includes it.
+    private static List<String> tautologiesAmong(
+            List<SymbolicClaim> claims, TranslatedModel translated, Obligations obligations) {
+        return claims.stream()
+                .filter(it -> translated.selection().requestedClaims().contains(it.type()))
+                .filter(it ->
+                        !Model.isProofOnly(it.type().record())
+                                || translated.plans().theorem().contains(it.type()))
+                .filter(obligations::isTautology)
+                .map(SymbolicClaim::name)
+                .toList();
     }
 
     /// Finds what a proof assumes to be absent, such as an overflow, and what makes it vacuous.

@@ -5,6 +5,7 @@ import com.google.common.base.Suppliers;
 import dev.ironwright.explorer.Edge;
 import dev.ironwright.explorer.Remarks;
 import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.StrayValues;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
@@ -161,7 +162,7 @@ final class TimelySearch {
                         Optional.empty(),
                         Edge.NONE,
                         List.of(),
-                        List.of(),
+                        StrayValues.NONE,
                         List.of(),
                         /* foundAtRandom= */ true);
         return new Report(checked, plan, violation, check.census(), check.reached(), check.manner())

@@ -3,6 +3,7 @@ package dev.ironwright.reports;
 import dev.ironwright.explorer.Coverage;
 import dev.ironwright.explorer.Coverage.ActionCoverage;
 import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.StrayValues;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkReport;
 import dev.ironwright.explorer.internal.simulation.ModelUse;
@@ -46,6 +47,7 @@ public final class CheckWarnings {
         EQUAL_PACKETS,
         REPEATED_SETTING,
         UNKNOWN_HOST,
+        OUTSIDE_DOMAIN,
         ABSENT_PACKET,
         AMBIGUOUS_COMPONENT,
         UNEXPECTEDLY_ENABLED,
@@ -80,7 +82,7 @@ public final class CheckWarnings {
                             warnings.add(
                                     new Warning(Kind.NOT_REACHED, it, it + " was never reached")));
         }
-        warnings.addAll(modelWarnings(instance, coverage, use.unknownHosts()));
+        warnings.addAll(modelWarnings(instance, coverage, use.strayValues()));
         return withoutExpected(warnings, instance);
     }
 
@@ -122,13 +124,20 @@ public final class CheckWarnings {
         var warnings = new ArrayList<>(vacuityWarnings(report));
         warnings.addAll(
                 modelWarnings(
-                        report.instance(), report.coverage(), report.remarks().unknownHosts()));
+                        report.instance(), report.coverage(), report.remarks().strayValues()));
         return warnings;
     }
 
     private static List<Warning> modelWarnings(
-            Instance instance, Coverage coverage, List<HostId> unknownHosts) {
-        var warnings = setupAndPacketWarnings(instance, coverage, unknownHosts);
+            Instance instance, Coverage coverage, StrayValues strayValues) {
+        var warnings = setupAndPacketWarnings(instance, coverage, strayValues.unknownHosts());
+        for (var excess : strayValues.excesses()) {
+            var text =
+                    ("%s %s. The annotation is a domain for induct and infer, and does not limit a"
+                                    + " search. To limit the value, add a guard or a Constraint")
+                            .formatted(excess.component(), excess.description());
+            warnings.add(new Warning(Kind.OUTSIDE_DOMAIN, excess.component(), text));
+        }
         addUnexpectedActionWarnings(instance, coverage, warnings);
         Ambiguities.in(instance)
                 .forEach((name, text) ->

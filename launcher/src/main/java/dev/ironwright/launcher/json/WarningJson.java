@@ -15,7 +15,7 @@ import java.util.Optional;
 ///
 /// @param kind The kind is `never-enabled` (in a simulation, `never-taken`),
 ///     `unexpectedly-enabled`, `never-asked`, `premise-never-true`, `not-reached`,
-///     `equal-packets`, `repeated-setting`, `unknown-host`, `absent-packet`,
+///     `equal-packets`, `repeated-setting`, `unknown-host`, `outside-domain`, `absent-packet`,
 ///     `ambiguous-component`, `random-search-failed` or `source`.
 /// @param subject This names the subject of the warning, such as an action, a claim or a file.
 /// @param text This is the text of the warning.

@@ -11,6 +11,7 @@ import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.Values;
 
@@ -18,6 +19,7 @@ import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -363,6 +365,18 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
                 && setup.shared().stream().anyMatch(type::isInstance)) {
             return misusedSharedVariables(ownerClass, parameter, type);
         }
+        var stateComponent = stateComponentLike(parameter.type());
+        if (Claim.class.isAssignableFrom(ownerClass)
+                && parameter.in().isEmpty()
+                && stateComponent.isPresent()) {
+            return new Mistake(
+                            Mistake.Kind.NO_DOMAIN,
+                            Mistake.Site.of(ownerClass, parameter.name()),
+                            "the component %s.%s has a type that does not read the state"
+                                    .formatted(ownerClass.getSimpleName(), parameter.name()),
+                            stateComponent.get())
+                    .asException();
+        }
         if (parameter.type() == Environment.class) {
             return new Mistake(
                             Mistake.Kind.NO_DOMAIN,
@@ -391,6 +405,33 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
                                         + " record that returns the list of values, or refer to"
                                         + " an existing method with @In(\"…\").")
                 .asException();
+    }
+
+    /// Returns advice for a claim's component whose type is a role's state, a message, or a
+    /// collection of either. Such a component ranges over constants.
+    public Optional<String> stateComponentLike(Type type) {
+        var token = TypeToken.of(type);
+        boolean isCollection = token.isSubtypeOf(Iterable.class);
+        var element =
+                (isCollection ? token.resolveType(Iterable.class.getTypeParameters()[0]) : token)
+                        .getRawType();
+        String advice;
+        if (setup.roles().stream().anyMatch(it -> it.state() == element)) {
+            advice =
+                    isCollection
+                            ? "Write Hosts<%s> for all hosts of the role, whose states are in"
+                                    + " states()."
+                            : "Write At<%s> to range over the hosts, and read each with state().";
+        } else if (Message.class.isAssignableFrom(element)) {
+            advice =
+                    isCollection
+                            ? "Write Packets<%s> for all such packets in the network."
+                            : "Write Packet<%s> to range over the packets, and read each with"
+                                    + " message().";
+        } else {
+            return Optional.empty();
+        }
+        return Optional.of(advice.formatted(element.getSimpleName()));
     }
 
     /// Returns the accepted names of a domain, without the misspelled plural.

@@ -262,7 +262,11 @@ final class ProofResultBuilder {
                 });
         return build(
                 document.summaryReport()
-                        .withDoubts(InductionDoubts.of(task.subject().loadedModel(), report)),
+                        .withDoubts(
+                                InductionDoubts.of(
+                                        task.subject().loadedModel(),
+                                        report,
+                                        task.request().propertyNames())),
                 report.isRefuted(),
                 evidence -> {
                     var result = evidence;

@@ -8,12 +8,13 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.HostCrash;
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Remarks;
+import dev.ironwright.explorer.StrayValues;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.Verdict.Limit;
 import dev.ironwright.explorer.analysis.ReachedActionResults;
 import dev.ironwright.explorer.analysis.ReachedValues;
-import dev.ironwright.explorer.analysis.UnknownHosts;
+import dev.ironwright.explorer.analysis.ValueSurvey;
 import dev.ironwright.explorer.equivalence.SlowPath;
 import dev.ironwright.explorer.internal.trace.ExecutionEnd;
 import dev.ironwright.explorer.internal.trace.PathBuilder;
@@ -399,7 +400,7 @@ public final class SearchResult {
                 stoppedEarly ? forecast : Optional.empty(),
                 pruningBoundary(verdict),
                 additionalVerdicts(),
-                hasHungStep() ? List.of() : UnknownHosts.in(transitionTables),
+                hasHungStep() ? StrayValues.NONE : ValueSurvey.of(transitionTables),
                 List.of(),
                 false);
     }

@@ -1,11 +1,11 @@
 package dev.ironwright.explorer.internal.simulation;
 
 import dev.ironwright.explorer.Coverage.ClaimCoverage;
+import dev.ironwright.explorer.StrayValues;
 import dev.ironwright.explorer.analysis.ReachedValues;
-import dev.ironwright.explorer.analysis.UnknownHosts;
+import dev.ironwright.explorer.analysis.ValueSurvey;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Values;
 
 import java.util.ArrayList;
@@ -15,9 +15,8 @@ import java.util.List;
 /// What walks have shown about a model that may deserve a warning.
 ///
 /// @param claims how often each claim was evaluated; empty if that is unknown
-/// @param unknownHosts the ids in states and packets that belong to no host
-public record ModelUse(List<ClaimCoverage> claims, List<HostId> unknownHosts) {
-    public static final ModelUse NONE = new ModelUse(List.of(), List.of());
+public record ModelUse(List<ClaimCoverage> claims, StrayValues strayValues) {
+    public static final ModelUse NONE = new ModelUse(List.of(), StrayValues.NONE);
 
     static ModelUse of(Tables tables, Monitor monitor) {
         var types = tables.instance().model().claims();
@@ -32,7 +31,7 @@ public record ModelUse(List<ClaimCoverage> claims, List<HostId> unknownHosts) {
                             premises.get(i),
                             new ReachedValues(tables).hidesPacketCopies(types.get(i))));
         }
-        return new ModelUse(claims, UnknownHosts.in(tables));
+        return new ModelUse(claims, ValueSurvey.of(tables));
     }
 
     ModelUse plus(ModelUse other) {
@@ -41,7 +40,7 @@ public record ModelUse(List<ClaimCoverage> claims, List<HostId> unknownHosts) {
                 .forEach(it -> byName.merge(it.claim(), it, ModelUse::sum));
         return new ModelUse(
                 List.copyOf(byName.values()),
-                unknownHosts.isEmpty() ? other.unknownHosts : unknownHosts);
+                strayValues.equals(StrayValues.NONE) ? other.strayValues : strayValues);
     }
 
     private static ClaimCoverage sum(ClaimCoverage one, ClaimCoverage other) {

@@ -6,6 +6,7 @@ import dev.ironwright.explorer.Doubt;
 import dev.ironwright.explorer.Edge;
 import dev.ironwright.explorer.Remarks;
 import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.StrayValues;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.analysis.ReachedActionResults;
@@ -206,7 +207,7 @@ public record CheckDocument(LivenessReport checkResult, Loaded model, boolean st
                                 Optional.empty(),
                                 pruningSummary,
                                 List.of(),
-                                List.of(),
+                                StrayValues.NONE,
                                 List.of(),
                                 false));
     }

@@ -13,6 +13,7 @@ import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.reports.CheckWarnings;
 import dev.ironwright.reports.Sentence;
+import dev.ironwright.reports.StatelessClaims;
 import dev.ironwright.reports.document.CheckDoubts;
 import dev.ironwright.reports.document.SourceWarnings;
 
@@ -96,6 +97,8 @@ record ClaimDoubts(
     private boolean needsNoFurtherWitness(String claimName) {
         var proof = evidence.proofs().get(claimName);
         return proof != null
+                && !proof.report().findings().tautologies().contains(claimName)
+                && !StatelessClaims.includes(loaded.model(), claimName)
                 && (ClaimStatus.of(claimName, search).verdict().isSuccess()
                         || proof.report().findings().livenessProofs().stream()
                                 .noneMatch(it -> it.claim().equals(claimName)));

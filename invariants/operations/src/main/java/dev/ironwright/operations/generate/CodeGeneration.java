@@ -121,7 +121,7 @@ public record CodeGeneration(
 
     /// Runs the workflow.
     ///
-    /// @param listener receives the progress of the model check, which ignores deadlocks
+    /// @param listener receives the progress of the model check
     /// @param control cancels the workflow before anything is written
     public GenerationResult run(Control control, Progress.Listener listener) {
         return run(control, listener, _ -> {});
@@ -147,8 +147,8 @@ public record CodeGeneration(
                         : KeptEdits.NONE;
         upgrade.requireMatchingCodec(edits);
         var search =
-                new ModelCheck(instance, modelCheck.searchPlan().withDeadlock(false).withAllCells())
-                        .run(control, listener);
+                new ModelCheck(instance, modelCheck.searchPlan().withAllCells())
+                        .runAndAdvise(control, listener);
         var report = search.report();
         var document = new GenerationDocument(report, edits);
         takenNames.replacements().forEach(document::addRenamedClass);

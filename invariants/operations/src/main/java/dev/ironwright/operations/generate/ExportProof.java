@@ -10,7 +10,6 @@ import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.prover.ProofOutcome;
 import dev.ironwright.prover.ProofRequest;
-import dev.ironwright.reports.Sentence;
 
 import java.util.function.Consumer;
 
@@ -28,18 +27,24 @@ record ExportProof(
         var request = options.proof().get();
         boolean hasSafetyClaims = !ProofAttempt.safetyClaimNames(model.model()).isEmpty();
         if (!hasSafetyClaims && !request.includesLiveness()) {
-            document.addNote(Sentence.caution("Not proved: ", "the model has no safety claims."));
+            document.addImpossibleProof();
             return evidence;
         }
         var proof = prove(request, options.lemmaPolicy());
         document.addProof(proof);
         var result = evidence.withProof(request, proof);
+        var remainder = request.remainderAfter(proof.proofReport());
+        if (remainder.isPresent()) {
+            var liveness = prove(remainder.get(), LemmaPolicy.DECLARED);
+            document.addProof(liveness);
+            result = result.withProof(remainder.get(), liveness);
+        }
         if (request.includesLiveness()
                 && hasSafetyClaims
                 && !proof.proofReport().isProved()
                 && !proof.restsOnFoundLemmas()) {
             // The safety claims may have a proof without the liveness claims.
-            var safety = request.withLiveness(false).withCounterexampleSearch(false);
+            var safety = request.withLiveness(false);
             boolean hasSearched = proof.inference().isPresent();
             result =
                     result.withProof(

@@ -24,6 +24,7 @@ import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.prover.ContractUse;
+import dev.ironwright.prover.ProofOutcome;
 import dev.ironwright.reports.Sentence;
 import dev.ironwright.reports.Severity;
 import dev.ironwright.reports.TextFormat;
@@ -48,6 +49,7 @@ final class GenerationDocument {
     private final HandWritten editedFiles;
     private final Optional<TitledTrace> counterexample;
     private Verdict verdict;
+    private Optional<ProofOutcome> failedProof = Optional.empty();
     private Optional<Sentence> missingServer = Optional.empty();
     private Optional<WrittenProject> writtenProject = Optional.empty();
     private Optional<Verification> verification = Optional.empty();
@@ -103,11 +105,20 @@ final class GenerationDocument {
                             .formatted(formatCount(attempt.inferredLemmas().size(), "lemma")));
         }
         if (!attempt.proofReport().isProved()) {
+            failedProof = failedProof.or(() -> Optional.of(attempt.proofReport().outcome()));
             warnings.add(
                     Sentence.caution(
                             "Not proved: ",
                             attempt.verdictSentence().text() + " Run prove for details."));
         }
+    }
+
+    void addImpossibleProof() {
+        warnings.add(Sentence.caution("Not proved: ", "the model has no safety claims."));
+        failedProof =
+                Optional.of(
+                        new ProofOutcome.Unsupported(
+                                "a model without safety claims", "", 0, Optional.empty()));
     }
 
     /// Makes a failure the verdict, unless an earlier one is.
@@ -368,6 +379,11 @@ final class GenerationDocument {
             sentences.add(verdictSentence);
         }
         sentences.addAll(proofSentences());
+        if (failedProof.isPresent() && !isViolated) {
+            sentences.add(
+                    Sentence.caution(
+                            "Not proved: ", "the requested proof failed; see the warning."));
+        }
         var summary = verification.orElseThrow().summary();
         boolean isQualified = sentences.stream().anyMatch(it -> it.severity() != Severity.GOOD);
         sentences.add(
@@ -450,6 +466,7 @@ final class GenerationDocument {
                 status,
                 new ReportDocument(out.build().body(), warnings, List.of(conclusion)),
                 verdict,
+                failedProof,
                 counterexample,
                 writtenProject,
                 verification,

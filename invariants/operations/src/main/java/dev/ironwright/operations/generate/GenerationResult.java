@@ -12,6 +12,7 @@ import dev.ironwright.protocols.generator.internal.export.Export;
 import dev.ironwright.protocols.internal.Shell;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.prover.ProofOutcome;
 import dev.ironwright.reports.Severity;
 import dev.ironwright.reports.TextFormat;
 import dev.ironwright.reports.document.DocumentBlock;
@@ -28,6 +29,7 @@ import java.util.Optional;
 /// The outcome of code generation, with the report that both front ends display.
 ///
 /// @param verdict the verdict of the check or, if that is no failure, the failure that a proof found
+/// @param failedProof the outcome of the first requested proof that did not succeed
 /// @param counterexample the trace of the model check's violation or error
 /// @param writtenProject the project in the output folder, if the status is `WRITTEN`
 /// @param verification the status of the claims, unless the check failed or was cancelled
@@ -40,6 +42,7 @@ public record GenerationResult(
         Status status,
         ReportDocument document,
         Verdict verdict,
+        Optional<ProofOutcome> failedProof,
         Optional<TitledTrace> counterexample,
         Optional<WrittenProject> writtenProject,
         Optional<Verification> verification,

@@ -1,6 +1,7 @@
 package dev.ironwright.operations.generate;
 
 import dev.ironwright.explorer.Doubt;
+import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.operations.status.ClaimEvidence;
 import dev.ironwright.operations.status.ClaimStatus;
@@ -165,7 +166,7 @@ public record Verification(
                 List.copyOf(contracts.values()),
                 evidence.proofs().values().stream()
                         .anyMatch(it -> it.report().findings().sufficesForExport()),
-                evidence.failures(),
+                failuresOf(search, evidence),
                 Stream.of(doubts.doubts(), doubtsAbout(coverage.code()), edits.doubts())
                         .flatMap(List::stream)
                         .toList(),
@@ -175,6 +176,13 @@ public record Verification(
                 coverage.searchLimits(),
                 Values.concat(trusted, coverage.assumptions()),
                 coverage.code());
+    }
+
+    private static List<String> failuresOf(LivenessReport search, ClaimEvidence evidence) {
+        var scope = ClaimStatus.scopeOf(search.report().instance());
+        return search.report().verdict() instanceof Verdict.Deadlock
+                ? Values.append(evidence.failures(), ("The model deadlocks " + scope).strip() + ".")
+                : evidence.failures();
     }
 
     private static VerifiedClaim verify(
@@ -303,6 +311,19 @@ public record Verification(
 
     private boolean mustBeProved(VerifiedClaim claim) {
         return claim.isProvable() && (!theoremSuffices || theorem.contains(claim.name));
+    }
+
+    /// Returns true if the proofs leave no claim for a search to decide. A goal has no proof.
+    public boolean isProved() {
+        var required =
+                Values.filter(
+                        claims,
+                        it ->
+                                it.kind != ClaimKind.GOAL
+                                        && !it.status.equals(ClaimStatus.NOT_APPLICABLE)
+                                        && (!theoremSuffices || theorem.contains(it.name)));
+        return !required.isEmpty()
+                && required.stream().allMatch(it -> it.status.verdict().isProved());
     }
 
     /// Returns the number of safety claims that are neither proved nor required to be.

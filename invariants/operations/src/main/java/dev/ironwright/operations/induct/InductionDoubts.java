@@ -1,9 +1,17 @@
 package dev.ironwright.operations.induct;
 
 import dev.ironwright.explorer.Doubt;
+import dev.ironwright.invariants.UncheckedClaims;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
+import dev.ironwright.protocols.Invariant;
+import dev.ironwright.protocols.StepInvariant;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.Witnessed;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.reports.StatelessClaims;
+import dev.ironwright.reports.document.CheckDoubts;
 import dev.ironwright.reports.document.SourceWarnings;
 
 import java.util.ArrayList;
@@ -13,8 +21,43 @@ import java.util.List;
 public final class InductionDoubts {
     private InductionDoubts() {}
 
-    public static List<Doubt> of(Loaded model, InductionReport report) {
-        return report.isInductive() ? SourceWarnings.of(model).doubts() : List.of();
+    /// @param namedClaims the invariants that the user has selected; empty for all of the model's
+    public static List<Doubt> of(Loaded model, InductionReport report, List<String> namedClaims) {
+        if (!report.isInductive()) {
+            return List.of();
+        }
+        var requested =
+                namedClaims.isEmpty()
+                        ? model.model().claims().stream()
+                                .filter(it ->
+                                        it.is(Invariant.class)
+                                                || it.is(Witnessed.class)
+                                                || it.is(StepInvariant.class))
+                                .map(ClaimType::name)
+                                .toList()
+                        : namedClaims;
+        var checked =
+                Values.concat(
+                        Values.map(
+                                report.initiationResults(),
+                                InductionReport.Initiation::invariantName),
+                        Values.map(
+                                report.implications(), InductionReport.Implication::propertyName));
+        var unchecked =
+                UncheckedClaims.doubts(
+                        requested,
+                        checked,
+                        _ ->
+                                new UncheckedClaims.Cause(
+                                        "induct does not support step invariants",
+                                        "Use prove, or name the invariants with --invariant"));
+        var stateless =
+                StatelessClaims.in(report.instance().model()).stream()
+                        .filter(it -> checked.contains(it.name()))
+                        .map(it -> CheckDoubts.readsNoState(it, report.instance()))
+                        .toList();
+        return Values.concat(
+                SourceWarnings.of(model).doubts(), Values.concat(unchecked, stateless));
     }
 
     /// @param isConfirmed whether the lemmas are inductive when they are compiled into the model

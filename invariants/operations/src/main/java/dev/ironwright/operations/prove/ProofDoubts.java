@@ -1,6 +1,7 @@
 package dev.ironwright.operations.prove;
 
 import dev.ironwright.explorer.Doubt;
+import dev.ironwright.invariants.UncheckedClaims;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.prover.ProofOutcome;
 import dev.ironwright.prover.ProofReport;
@@ -28,7 +29,29 @@ public final class ProofDoubts {
         for (var objection : report.findings().objections()) {
             doubts.add(new Doubt(Doubt.Kind.OPAQUE_CODE, report.provedClaims(), objection));
         }
-        var vacuous = ProofCaveats.of(report).vacuousClaims();
+        var tautologies = report.findings().tautologies();
+        if (!tautologies.isEmpty()) {
+            doubts.add(
+                    new Doubt(
+                            Doubt.Kind.VACUOUS,
+                            tautologies,
+                            ("%s%s is a tautology: it holds in every state of any protocol. Correct"
+                                 + " the claim. To tell two hosts apart, compare their ids and not"
+                                 + " their states.")
+                                    .formatted(
+                                            tautologies.size() == 1 ? "" : "Each of ",
+                                            TextFormat.joinWithAnd(tautologies))));
+        }
+        doubts.addAll(
+                UncheckedClaims.doubts(
+                        report.findings().requestedClaims(),
+                        report.provedClaims(),
+                        _ ->
+                                new UncheckedClaims.Cause(
+                                        "the proof does not cover it", "Prove it separately")));
+        var vacuous =
+                Values.filter(
+                        ProofCaveats.of(report).vacuousClaims(), it -> !tautologies.contains(it));
         if (!vacuous.isEmpty()) {
             doubts.add(
                     new Doubt(

@@ -98,7 +98,10 @@ public record ClaimEvidence(
             boolean lacksWitness = hasArgument && !searched.verdict().isSuccess();
             return doubts.stream()
                     .filter(it -> it.claims().contains(claimName) && ProofDoubts.voidsProof(it))
-                    .filter(it -> it.kind() == Doubt.Kind.OPAQUE_CODE || lacksWitness)
+                    .filter(it ->
+                            it.kind() == Doubt.Kind.OPAQUE_CODE
+                                    || lacksWitness
+                                    || report.findings().tautologies().contains(claimName))
                     .findFirst()
                     .map(it ->
                             new ClaimStatus(

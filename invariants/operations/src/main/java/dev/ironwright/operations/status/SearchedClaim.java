@@ -11,6 +11,7 @@ import dev.ironwright.protocols.Values;
 import dev.ironwright.reports.ClaimKind;
 import dev.ironwright.reports.Prohibitions;
 import dev.ironwright.reports.SearchBounds;
+import dev.ironwright.reports.StatelessClaims;
 import dev.ironwright.reports.VerdictSentence;
 import dev.ironwright.reports.document.CheckDoubts;
 import dev.ironwright.reports.document.StallWriter;
@@ -22,6 +23,10 @@ public record SearchedClaim(String name, LivenessReport search) {
 
     ClaimStatus status() {
         var status = livenessResult().map(this::livenessStatus).orElseGet(this::safetyStatus);
+        if (status.verdict().isSuccess()
+                && StatelessClaims.includes(search.report().instance().model(), name)) {
+            return statusOf(ClaimVerdict.VACUOUS, "The claim reads no state.");
+        }
         return search.stalls().suspected().stream()
                 .filter(it ->
                         it.claimName().equals(name) && status.verdict() == ClaimVerdict.UNKNOWN)
@@ -135,8 +140,12 @@ public record SearchedClaim(String name, LivenessReport search) {
                             + " parameters.");
         }
         var premiseCounts = coverage.premises().values();
-        if (!premiseCounts.isEmpty() && premiseCounts.stream().allMatch(count -> count == 0)) {
-            return statusOf(ClaimVerdict.VACUOUS, "None of the claim's premises is ever true.");
+        if (premiseCounts.contains(0L)) {
+            return statusOf(
+                    ClaimVerdict.VACUOUS,
+                    premiseCounts.stream().allMatch(count -> count == 0)
+                            ? "None of the claim's premises is ever true."
+                            : "The premise of one of the claim's parts is never true.");
         }
         var constraints =
                 Values.map(search.report().remarks().edge().leftOut(), Edge.LeftOut::constraint);

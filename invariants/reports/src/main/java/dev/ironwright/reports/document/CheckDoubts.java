@@ -2,8 +2,10 @@ package dev.ironwright.reports.document;
 
 import dev.ironwright.explorer.Coverage.ClaimCoverage;
 import dev.ironwright.explorer.Doubt;
+import dev.ironwright.explorer.Edge;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.UncheckedClaims;
 import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.invariants.liveness.AssumptionWitness;
 import dev.ironwright.invariants.liveness.LivenessClaimResult;
@@ -12,13 +14,17 @@ import dev.ironwright.invariants.liveness.LivenessVerdict;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.reports.CheckWarnings;
 import dev.ironwright.reports.ClaimKind;
+import dev.ironwright.reports.StatelessClaims;
 import dev.ironwright.reports.TextFormat;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /// Derives the doubts about the result of a check.
 public final class CheckDoubts {
@@ -40,9 +46,17 @@ public final class CheckDoubts {
         if (search.report().symmetry().sampled()) {
             doubts.add(sampledSymmetry());
         }
-        var vacuous = vacuousClaims(search, startsFromTrace);
+        var instance = search.report().instance();
+        var stateless = StatelessClaims.in(instance.model());
+        stateless.forEach(it -> doubts.add(readsNoState(it, instance)));
+        var vacuous = new ArrayList<>(vacuousClaims(search, startsFromTrace));
+        vacuous.removeAll(Values.map(stateless, ClaimType::name));
         if (!vacuous.isEmpty()) {
             doubts.add(vacuity(vacuous));
+        }
+        if (!startsFromTrace) {
+            prunedTooEarly(search.report()).ifPresent(doubts::add);
+            doubts.addAll(uncheckedClaims(search));
         }
         return List.copyOf(doubts);
     }
@@ -55,6 +69,71 @@ public final class CheckDoubts {
                         + " behave differently. To verify the result fully, "
                         + Advice.DISABLE_SYMMETRY.text()
                         + ".");
+    }
+
+    /// Returns the doubt about a claim that [reads no state][StatelessClaims].
+    public static Doubt readsNoState(ClaimType claim, Instance instance) {
+        var remedy =
+                Arrays.stream(claim.record().getRecordComponents())
+                        .flatMap(it ->
+                                instance.domains().stateComponentLike(it.getGenericType()).stream())
+                        .findFirst()
+                        .orElse("Give it a component such as At<…> or Packet<…>, and use that.");
+        return new Doubt(
+                Doubt.Kind.VACUOUS,
+                List.of(claim.name()),
+                claim.name() + " reads no state, so it says nothing about the protocol. " + remedy);
+    }
+
+    /// Returns a doubt if constraints ended a complete search before some action could occur.
+    private static Optional<Doubt> prunedTooEarly(Report report) {
+        var constraints = Values.map(report.remarks().edge().leftOut(), Edge.LeftOut::constraint);
+        if (constraints.isEmpty() || !report.exploredAll()) {
+            return Optional.empty();
+        }
+        var actions =
+                CheckWarnings.of(report).stream()
+                        .filter(it -> it.kind() == CheckWarnings.Kind.NEVER_ENABLED)
+                        .map(CheckWarnings.Warning::subjectName)
+                        .toList();
+        boolean hasOnlyInitialStates =
+                report.census().symbolic().isEmpty()
+                        ? report.census().depth() <= 1
+                        : report.census().distinct() == 1;
+        if (actions.isEmpty() && !hasOnlyInitialStates) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Doubt(
+                        Doubt.Kind.VACUOUS,
+                        ("%s ended the search before %s could occur. A constraint states when the"
+                                        + " search continues: correct it, or choose larger bounds.")
+                                .formatted(
+                                        TextFormat.joinWithAnd(constraints),
+                                        actions.isEmpty()
+                                                ? "a second step"
+                                                : TextFormat.joinWithAnd(actions))));
+    }
+
+    /// Any other verdict is inconclusive by itself.
+    private static List<Doubt> uncheckedClaims(LivenessReport search) {
+        var report = search.report();
+        if (!(report.verdict() instanceof Verdict.Holds)) {
+            return List.of();
+        }
+        var claims =
+                Values.filter(
+                        report.instance().model().claims(), it -> ClaimKind.of(it).canBeOmitted());
+        var names = Values.map(claims, ClaimType::name);
+        var undecided = search.undecidedClaimNames();
+        return UncheckedClaims.doubts(
+                names,
+                Values.filter(names, it -> !undecided.contains(it)),
+                _ ->
+                        new UncheckedClaims.Cause(
+                                "this search does not decide liveness",
+                                "Use the default search on one machine, or select the other"
+                                        + " claims"));
     }
 
     private static Doubt vacuity(List<String> claims) {
@@ -90,8 +169,8 @@ public final class CheckDoubts {
                 .toList();
     }
 
-    /// Returns the safety claims that a complete search never evaluated, or none of whose premises
-    /// was ever true. An incomplete search may just have stopped before the states that they are
+    /// Returns the safety claims that a complete search never evaluated, or one of whose premises
+    /// was never true. An incomplete search may just have stopped before the states that they are
     /// about.
     public static List<String> vacuousSafetyClaims(Report report) {
         if (!report.exploredAll()) {
@@ -110,7 +189,7 @@ public final class CheckDoubts {
 
     private static boolean isVacuous(ClaimCoverage coverage, List<CheckWarnings.Warning> warnings) {
         var premises = coverage.premises().values();
-        return (!premises.isEmpty() && premises.stream().allMatch(count -> count == 0))
+        return premises.contains(0L)
                 || warnings.stream()
                         .anyMatch(it ->
                                 it.kind() == CheckWarnings.Kind.NEVER_ASKED

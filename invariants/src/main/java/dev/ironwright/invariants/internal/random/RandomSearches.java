@@ -51,7 +51,7 @@ public final class RandomSearches {
                         Optional.empty(),
                         edge,
                         List.of(),
-                        remarks.unknownHosts(),
+                        remarks.strayValues(),
                         remarks.uncheckedClaims(),
                         true);
         return search.withVerdict(walks.verdict()).withRemarks(newRemarks);

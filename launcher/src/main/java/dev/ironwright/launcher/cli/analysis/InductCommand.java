@@ -97,7 +97,11 @@ public final class InductCommand implements Command {
         }
         var report =
                 runCheck(inductArguments, loadedModel.get(), timeLimit, searchControl, console);
-        var doubts = InductionDoubts.of(loadedModel.get().compiledModel(), report);
+        var doubts =
+                InductionDoubts.of(
+                        loadedModel.get().compiledModel(),
+                        report,
+                        inductArguments.invariantNames());
         var doubtsJson = DoubtJson.of(doubts, inductArguments.acceptedDoubts().kinds());
         console.print(
                 isJsonOutput

@@ -389,22 +389,7 @@ public final class ProveCommand implements Command {
             Optional<ExpectedProofVerdict> expectedVerdict,
             Console console) {
         var accepted = new AcceptedDoubts(document.acceptedKinds());
-        var exitCode =
-                switch (document.proofReport().outcome()) {
-                    case ProofOutcome.Proved _ -> ExitCode.OK;
-                    case ProofOutcome.Conditional _, ProofOutcome.UnprovedContract _ ->
-                            ExitCode.LIMIT;
-                    case ProofOutcome.Violated _,
-                            ProofOutcome.BrokenContract _,
-                            ProofOutcome.NotInductive _ ->
-                            ExitCode.NOT_INDUCTIVE;
-                    case ProofOutcome.Undecided(var cause, var _, var _) ->
-                            cause == ProofOutcome.Undecided.Cause.CANCELLED
-                                    ? ExitCode.INTERRUPTED
-                                    : ExitCode.LIMIT;
-                    case ProofOutcome.Unsupported _ -> ExitCode.OPTIONS;
-                    case ProofOutcome.SolverUnavailable _ -> ExitCode.SYSTEM;
-                };
+        var exitCode = ExitCode.of(document.proofReport().outcome());
         if (expectedVerdict.isEmpty()
                 || exitCode == ExitCode.INTERRUPTED
                 || exitCode == ExitCode.SYSTEM) {

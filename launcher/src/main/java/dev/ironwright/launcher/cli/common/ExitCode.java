@@ -5,6 +5,7 @@ import static dev.ironwright.explorer.Verdict.Limit.CANCELLED;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.prover.ProofOutcome;
 import dev.ironwright.reports.ExpectedVerdict;
 import dev.ironwright.reports.text.LineWrapper;
 
@@ -59,6 +60,21 @@ public enum ExitCode {
             case Verdict.Deadlock _ -> DEADLOCK;
             case Verdict.Unreached _ -> UNREACHED;
             case Verdict.Failed(var error, var _) -> ofSearchError(error.kind());
+        };
+    }
+
+    public static ExitCode of(ProofOutcome outcome) {
+        return switch (outcome) {
+            case ProofOutcome.Proved _ -> OK;
+            case ProofOutcome.Conditional _, ProofOutcome.UnprovedContract _ -> LIMIT;
+            case ProofOutcome.Violated _,
+                    ProofOutcome.BrokenContract _,
+                    ProofOutcome.NotInductive _ ->
+                    NOT_INDUCTIVE;
+            case ProofOutcome.Undecided(var cause, var _, var _) ->
+                    cause == ProofOutcome.Undecided.Cause.CANCELLED ? INTERRUPTED : LIMIT;
+            case ProofOutcome.Unsupported _ -> OPTIONS;
+            case ProofOutcome.SolverUnavailable _ -> SYSTEM;
         };
     }
 

@@ -80,6 +80,7 @@ public final class GenerateCommand implements Command {
                         "--no-simulation", "skips the simulation of the servers, and its test"),
                 OptionSpecs.setBoundOption(),
                 OptionSpecs.networkOption(),
+                OptionSpecs.deadlockOption(),
                 OptionSpecs.choiceOption(
                         "--search",
                         List.of("breadth-first", "symbolic"),
@@ -252,13 +253,21 @@ public final class GenerateCommand implements Command {
         };
     }
 
+    /// Returns the worse of the statuses of the check and the proof.
     private static ExitCode exitCodeOfModel(
             GenerationResult result, Optional<ExpectedVerdict> expected, Console console) {
-        // The search only supplies transitions to compare, so it need not be complete.
-        boolean acceptsLimit = expected.isEmpty() && !result.hasKnownFailure();
-        return acceptsLimit && result.verdict() instanceof Verdict.HoldsWithin
-                ? ExitCode.OK
-                : ExitCode.of(result.verdict(), expected, console);
+        boolean isSettledByProof =
+                expected.isEmpty()
+                        && !result.hasKnownFailure()
+                        && result.verdict() instanceof Verdict.HoldsWithin
+                        && result.verification().filter(Verification::isProved).isPresent();
+        var ofCheck =
+                isSettledByProof ? ExitCode.OK : ExitCode.of(result.verdict(), expected, console);
+        // A violation that the proof has found is the verdict.
+        if (result.hasKnownFailure() || (ofCheck != ExitCode.OK && ofCheck != ExitCode.LIMIT)) {
+            return ofCheck;
+        }
+        return result.failedProof().map(ExitCode::of).orElse(ofCheck);
     }
 
     /// Returns the folder for an export without `--out`. The suffix distinguishes it from the
@@ -278,6 +287,7 @@ public final class GenerateCommand implements Command {
                 .addArguments(
                         options.argumentsOf(
                                 "--network",
+                                "--deadlock",
                                 "--keep",
                                 "--search",
                                 "--max-depth",

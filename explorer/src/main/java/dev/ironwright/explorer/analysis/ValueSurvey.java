@@ -2,11 +2,13 @@ package dev.ironwright.explorer.analysis;
 
 import com.google.common.collect.Sets;
 
+import dev.ironwright.explorer.StrayValues;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
 import dev.ironwright.protocols.internal.collect.ValueOrder;
 import dev.ironwright.protocols.internal.shape.ValueShape;
+import dev.ironwright.protocols.model.Instance;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,43 +17,56 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
 
-/// Finds the host ids in a search's states and packets that belong to no host.
-public final class UnknownHosts {
+/// Finds the [StrayValues] in a search's states and packets.
+public final class ValueSurvey {
 
     /// The number of values that are sampled from each slot, and from the packets.
     private static final int SAMPLE_SIZE = 256;
 
+    /// A declared domain is often exceeded by a few values only, which a small sample would miss.
+    private static final int SAMPLE_SIZE_WITH_DOMAINS = 1 << 15;
+
     private final Set<HostId> hostIds = new HashSet<>();
     private final Set<Object> visitedValues = Sets.newIdentityHashSet();
     private final Deque<Object> pendingValues = new ArrayDeque<>();
+    private final DomainExcesses excesses;
 
-    private UnknownHosts() {}
-
-    /// Returns the unknown ids sorted by name. A model without hosts has none, because a
-    /// specification may name the hosts of its implementation.
-    public static List<HostId> in(Tables tables) {
-        if (tables.hosts() == 0) {
-            return List.of();
-        }
-        var finder = new UnknownHosts();
-        synchronized (tables) {
-            for (int slot = 0; slot <= tables.ghostSlot(); slot++) {
-                finder.sample(tables.values(slot).size(), tables.values(slot)::value);
-            }
-            var packets = new ReachedValues(tables).allSentPackets();
-            finder.sample(packets.size(), index -> packets.get(index).message());
-        }
-        tables.instance().hosts().forEach(finder.hostIds::remove);
-        return finder.hostIds.stream().sorted(Comparator.comparing(HostId::toString)).toList();
+    private ValueSurvey(Instance instance) {
+        excesses = new DomainExcesses(instance.domains());
     }
 
-    private void sample(int count, IntFunction<Object> values) {
-        for (int index = 0; index < count; index += Math.ceilDiv(count, SAMPLE_SIZE)) {
+    /// A model without hosts has no unknown ones, because a specification may name the hosts of its
+    /// implementation.
+    public static StrayValues of(Tables tables) {
+        var survey = new ValueSurvey(tables.instance());
+        synchronized (tables) {
+            survey.sample(tables, SAMPLE_SIZE);
+            if (survey.excesses.hasAnnotations()) {
+                survey.sample(tables, SAMPLE_SIZE_WITH_DOMAINS);
+            }
+        }
+        var unknownHosts =
+                survey.hostIds.stream()
+                        .filter(it -> tables.hosts() > 0 && !tables.instance().hosts().contains(it))
+                        .sorted(Comparator.comparing(HostId::toString))
+                        .toList();
+        return new StrayValues(unknownHosts, survey.excesses.found());
+    }
+
+    private void sample(Tables tables, int size) {
+        for (int slot = 0; slot <= tables.ghostSlot(); slot++) {
+            sample(tables.values(slot).size(), size, tables.values(slot)::value);
+        }
+        var packets = new ReachedValues(tables).allSentPackets();
+        sample(packets.size(), size, index -> packets.get(index).message());
+    }
+
+    private void sample(int count, int size, IntFunction<Object> values) {
+        for (int index = 0; index < count; index += Math.ceilDiv(count, size)) {
             add(values.apply(index));
         }
         while (!pendingValues.isEmpty()) {
@@ -71,7 +86,10 @@ public final class UnknownHosts {
         var shape = ValueShape.of(value);
         switch (value) {
             case HostId id -> hostIds.add(id);
-            case Record _ -> addFields(value);
+            case Record record -> {
+                excesses.add(record);
+                addFields(value);
+            }
             case Object _ when shape != ValueShape.ATOM -> shape.children(value).forEach(this::add);
             case Collection<?> queue -> queue.forEach(this::add);
             case Map.Entry<?, ?> entry -> {
