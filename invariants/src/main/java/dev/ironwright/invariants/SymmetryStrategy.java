@@ -9,6 +9,7 @@ import dev.ironwright.explorer.PartialOrderUse;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.SearchShortcut;
 import dev.ironwright.explorer.Storage;
 import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.SymmetryUse;
@@ -70,7 +71,9 @@ final class SymmetryStrategy {
 
     Report check() {
         var report =
-                switch (requestedPlan.symmetry()) {
+                switch (SearchShortcut.SYMMETRY.supports(instance)
+                        ? requestedPlan.symmetry()
+                        : Plan.Symmetry.OFF) {
                     case OFF -> searchWithoutSymmetry(explainDisabledSymmetry());
                     case ON -> searchWithSymmetry();
                     case AUTO -> searchWithAutomaticSymmetry();
@@ -84,6 +87,10 @@ final class SymmetryStrategy {
     }
 
     private String explainDisabledSymmetry() {
+        var unsupported = SearchShortcut.SYMMETRY.firstUnsupportedIn(instance);
+        if (unsupported.isPresent()) {
+            return "Symmetry reduction does not support " + unsupported.get().description() + ".";
+        }
         if (!requestedPlan.optimizations().enabled()) {
             return "--no-optimizations disables symmetry reduction.";
         }

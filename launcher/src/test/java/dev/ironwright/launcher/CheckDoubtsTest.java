@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -191,6 +192,123 @@ class CheckDoubtsTest {
         var run = Run.of("check", write(NEVER_EVALUATED), "--accept", "vacous");
         assertEquals(151, run.exit());
         assertTrue(run.err().contains("vacuous"), run.err());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    record Low() implements Invariant { public boolean holds() { return true; } } | such as At<
+                    record Low(At<Sensor> s) implements Invariant { public boolean holds() { return true; } } | such as At<
+                    record Low(Hosts<Sensor> all, Bounds b) implements Reachable { public boolean holds() { return b.limit > 0; } } | such as At<
+                    """)
+    void claimThatReadsNoStateIsInDoubt(String claim, String advice) throws IOException {
+        assertInDoubt(Run.of("check", write(claim)), "Low reads no state", advice);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Sensor, At<Sensor>",
+        "java.util.List<Sensor>, Hosts<Sensor>",
+        "Ring, Packet<Ring>"
+    })
+    void componentOfAStateTypeGetsAdvice(String type, String advice) throws IOException {
+        var claim =
+                "record Low(%s x) implements Invariant { public boolean holds() { return x != null;"
+                        + " } }";
+
+        var run = Run.of("check", write(claim.formatted(type)));
+
+        assertEquals(150, run.exit());
+        assertTrue(run.err().contains("Write " + advice), run.err());
+    }
+
+    @Test
+    void oneUnexercisedPartIsInDoubt() throws IOException {
+        var claim =
+                PREMISE_NEVER_TRUE.replace(
+                        "List.of(", "List.of(implies(\"low\", true, () -> true), ");
+
+        assertInDoubt(Run.of("check", write(claim)), "Loud holds only vacuously");
+    }
+
+    @Test
+    void constraintThatEndsTheSearchBeforeAnActionIsInDoubt() throws IOException {
+        var reset =
+                """
+                record Reset() implements HostAction<Sensor> {
+                    public Outcome<Sensor> step(Sensor self, Local at) {
+                        return self.level < 2 ? skip("is low") : to(new Sensor(0));
+                    }
+                }
+                """;
+        var constraint =
+                "record Few(At<Sensor> s) implements Constraint { public boolean holds() { return"
+                        + " s.state().level < %s; } }";
+
+        assertInDoubt(
+                Run.of("check", write(reset + constraint.formatted(2))),
+                "Few ended the search before Reset could occur");
+        assertInDoubt(
+                Run.of("check", write(constraint.formatted(1))),
+                "Few ended the search before a second step");
+        assertEquals(0, Run.of("check", write(constraint.formatted(2))).exit());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "record Low(At<Sensor> a, At<Sensor> b) implements Invariant { public boolean"
+                        + " holds() { return a.state().equals(b.state()) || a.state().level !="
+                        + " b.state().level; } }",
+                "record Low(Change<Sensor> s) implements StepInvariant { public boolean holds() {"
+                        + " return s.after().level >= s.before().level || s.before().level >"
+                        + " s.after().level; } }"
+            })
+    void tautologyIsInDoubt(String claim) throws IOException {
+        var model = write(claim);
+
+        assertInDoubt(Run.of("prove", model), "Low is a tautology");
+        assertEquals(0, Run.of("prove", model, "--accept", "vacuous").exit());
+    }
+
+    @Test
+    void stepInvariantThatInductSkipsIsInDoubt() throws IOException {
+        var model =
+                write(
+                        """
+                        record Low(At<Sensor> s) implements Invariant { public boolean holds() { return s.state().level >= 0; } }
+                        record Falls(Change<Sensor> s) implements StepInvariant {
+                            public boolean holds() { return s.after().level <= s.before().level; }
+                        }
+                        """);
+
+        assertInDoubt(Run.of("induct", model), "Falls was not checked");
+        assertEquals(0, Run.of("induct", model, "--invariant", "Low").exit());
+    }
+
+    @Test
+    void valueOutsideItsDeclaredDomainIsReported() throws IOException {
+        var source =
+                MODEL.replace("CLAIM", "")
+                        .replace("Sensor(int level)", "Sensor(@Range(max = 1) int level)");
+        var model = Files.writeString(folder.resolve("Alarm.java"), source).toString();
+
+        var run = Run.of("check", model);
+
+        assertTrue(
+                run.out().contains("Sensor.level had the value 2, although its @Range ends at 1"),
+                run.out());
+        assertFalse(Run.of("check", model, "--set", "limit=1").out().contains("@Range"));
+    }
+
+    private static void assertInDoubt(Run run, String... texts) {
+        var output = run.out().replaceAll("\\s+", " ");
+        assertEquals(78, run.exit(), output + run.err());
+        for (var text : texts) {
+            assertTrue(output.contains(text), output);
+        }
     }
 
     private String write(String claim) throws IOException {

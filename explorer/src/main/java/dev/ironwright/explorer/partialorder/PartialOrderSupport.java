@@ -1,6 +1,7 @@
 package dev.ironwright.explorer.partialorder;
 
-import dev.ironwright.protocols.Capacity;
+import dev.ironwright.explorer.Feature;
+import dev.ironwright.explorer.SearchShortcut;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Final;
@@ -11,7 +12,6 @@ import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.Witnessed;
 import dev.ironwright.protocols.model.ClaimType;
-import dev.ironwright.protocols.model.Component;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.List;
@@ -34,22 +34,9 @@ public final class PartialOrderSupport {
     /// Returns the reason why all interleavings must be explored, or empty if the reduction is
     /// sound.
     public static Optional<String> whyUnsupported(Instance instance) {
-        if (instance.setup().faults().happen()) {
-            return Optional.of("faults and clocks make the steps of all hosts dependent");
-        }
-        if (Capacity.of(instance.setup()).isPresent()) {
-            return Optional.of("a full channel blocks its sender");
-        }
-        for (var action : instance.actions()) {
-            if (action.type().isOfNoHost() || action.type().shared().isPresent()) {
-                return Optional.of("hosts share variables");
-            }
-            if (action.action() instanceof PairAction<?, ?>) {
-                return Optional.of("two hosts act together: " + action.type().name());
-            }
-            if (action.action() instanceof ReadInbox<?, ?>) {
-                return Optional.of("an action reads its inbox: " + action.type().name());
-            }
+        var unsupported = SearchShortcut.PARTIAL_ORDER.firstUnsupportedIn(instance);
+        if (unsupported.isPresent()) {
+            return Optional.of(whyFeatureUnsupported(unsupported.get(), instance));
         }
         return instance.model().claims().stream()
                 .filter(claim -> PRESERVED_CLAIM_KINDS.stream().noneMatch(claim::is))
@@ -65,16 +52,36 @@ public final class PartialOrderSupport {
                 && (network.ordered()
                         || instance.model().claims().stream()
                                 .filter(claim -> claim.is(Final.class))
-                                .flatMap(claim -> claim.components().stream())
-                                .anyMatch(PartialOrderSupport::readsPackets));
+                                .anyMatch(ClaimType::readsPackets));
     }
 
-    private static boolean readsPackets(Component component) {
-        return component instanceof Component.Packets
-                || component instanceof Component.AllPackets
-                || component instanceof Component.QueuedPackets
-                || component instanceof Component.Inboxes
-                || component instanceof Component.Abstraction;
+    private static String whyFeatureUnsupported(Feature feature, Instance instance) {
+        return switch (feature) {
+            case CRASHES, DROPS, DUPLICATES, PARTITIONS, CLOCKS, RESETS ->
+                    "faults and clocks make the steps of all hosts dependent";
+            case CAPACITY -> "a full channel blocks its sender";
+            case SHARED,
+                    SHARED_VALUE,
+                    SHARED_ACTION,
+                    HOST_SHARED_ACTION,
+                    SHARED_RECEIVE,
+                    READ_HOSTS ->
+                    "hosts share variables";
+            case PAIR_ACTION ->
+                    "two hosts act together: " + firstAction(PairAction.class, instance);
+            case READ_INBOX ->
+                    "an action reads its inbox: " + firstAction(ReadInbox.class, instance);
+            default -> "it does not support " + feature.description();
+        };
+    }
+
+    private static String firstAction(Class<?> kind, Instance instance) {
+        return instance.actions().stream()
+                .filter(it -> kind.isInstance(it.action()))
+                .findFirst()
+                .orElseThrow()
+                .type()
+                .name();
     }
 
     private static String whyClaimUnsupported(ClaimType claim) {

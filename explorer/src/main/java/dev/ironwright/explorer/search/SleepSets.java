@@ -1,10 +1,9 @@
 package dev.ironwright.explorer.search;
 
+import dev.ironwright.explorer.SearchShortcut;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.protocols.Capacity;
-import dev.ironwright.protocols.PairAction;
 
 /// Computes sleep sets, so that the search explores only one order of two independent steps.
 ///
@@ -21,16 +20,10 @@ public final class SleepSets {
         this.transitionTables = transitionTables;
     }
 
-    /// Returns true if hosts interact only through packets. Shared variables, fault budgets and
-    /// bounded channels make the steps of different hosts dependent.
+    /// Returns true if hosts interact only through packets.
     public boolean isApplicable() {
         return transitionTables.optimizations().enabled()
-                && !transitionTables.hasShared()
-                && !transitionTables.hasGhost()
-                && !transitionTables.hasEnvironment()
-                && Capacity.of(transitionTables.instance().setup()).isEmpty()
-                && transitionTables.instance().actions().stream()
-                        .noneMatch(boundAction -> boundAction.action() instanceof PairAction<?, ?>);
+                && SearchShortcut.SLEEP_SETS.supports(transitionTables.instance());
     }
 
     /// Returns the sleep set of a state: a bit set of the hosts whose steps can be skipped.

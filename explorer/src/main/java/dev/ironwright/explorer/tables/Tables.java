@@ -4,6 +4,7 @@ import com.google.common.primitives.ImmutableLongArray;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Optimizations;
+import dev.ironwright.explorer.SearchShortcut;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.environment.Environments;
 import dev.ironwright.explorer.equivalence.StateEquivalence;
@@ -126,12 +127,15 @@ public final class Tables implements SlotValues {
             Instance instance,
             List<GlobalState> startStates,
             Optional<Trace> prefixTrace,
-            Optimizations optimizations,
+            Optimizations requested,
             BiFunction<Tables, GhostVariableTable, TransitionApplier> applierFactory) {
         this.instance = instance;
         this.startStates = List.copyOf(startStates);
         this.prefixTrace = prefixTrace;
-        this.optimizations = optimizations;
+        optimizations =
+                requested.enabled() && !SearchShortcut.CACHES.supports(instance)
+                        ? Optimizations.UNCACHED
+                        : requested;
         hostCount = instance.hosts().size();
         hostContexts =
                 IntStream.range(0, Math.max(1, hostCount))

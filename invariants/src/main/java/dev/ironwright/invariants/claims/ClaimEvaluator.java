@@ -203,6 +203,15 @@ public final class ClaimEvaluator {
         }
     }
 
+    /// Returns the number of tuples that these values give.
+    public long tupleCount(List<List<?>> stateDependentValues) {
+        long count = 1;
+        for (var range : rangesOf(valuesByComponent(stateDependentValues))) {
+            count *= range.length;
+        }
+        return count;
+    }
+
     private Object[][] rangesOf(Object[][] observedValues) {
         return readsOrder ? QueuedRanges.of(claimType, observedValues) : observedValues;
     }

@@ -3,7 +3,6 @@ package dev.ironwright.invariants.claims;
 import dev.ironwright.explorer.rows.PacketSet;
 import dev.ironwright.explorer.tables.SlotValues;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Component;
 
 import org.jspecify.annotations.Nullable;
@@ -66,25 +65,7 @@ public final class UncachedClaimCheck {
     /// Returns true if the claim may depend on a channel, including those that do not exist
     /// yet.
     public boolean readsChannels() {
-        return readsChannels(claim.claimType());
-    }
-
-    public static boolean readsChannels(ClaimType claimType) {
-        return Stream.concat(claimType.components().stream(), claimType.witness().stream())
-                .anyMatch(UncachedClaimCheck::readsChannels);
-    }
-
-    private static boolean readsChannels(Component component) {
-        return switch (component) {
-            case Component.Packets _,
-                    Component.QueuedPackets _,
-                    Component.AllPackets _,
-                    Component.AllCopies _,
-                    Component.Inboxes _ ->
-                    true;
-            case Component.Abstraction(var _, var refinement) -> readsChannels(refinement);
-            case Component.OfState _, Component.TheBounds _, Component.Values _ -> false;
-        };
+        return claim.claimType().readsPackets();
     }
 
     /// Returns true if the claim may depend on this slot, which must not be a channel.

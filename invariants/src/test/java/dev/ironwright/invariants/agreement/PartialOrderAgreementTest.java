@@ -12,12 +12,24 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.reference.NetworksWithoutConnections;
 import dev.ironwright.explorer.reference.RandomErrands;
 import dev.ironwright.invariants.Checker;
+import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.invariants.fixtures.Sweeps;
+import dev.ironwright.protocols.Final;
+import dev.ironwright.protocols.HostAction;
+import dev.ironwright.protocols.Local;
+import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.PacketCopies;
+import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.Receive;
+import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -135,5 +147,53 @@ class PartialOrderAgreementTest {
                                 .toList(),
                         seed % 4 == 3 ? FULL_MODEL.limits() : List.of());
         return model.within(bounds, Optional.of(network));
+    }
+
+    /// A packet that is never received is a deadlock, which its loss ends.
+    static final class Unread implements Protocol<Unread.Bounds> {
+        record Bounds() {}
+
+        record Peer(boolean isDone) {}
+
+        record Letter() implements Message {}
+
+        @Override
+        public Setup setup(Bounds bounds) {
+            return new Setup()
+                    .hosts(Peer.class, 3, _ -> Outcome.to(new Peer(false)))
+                    .over(Network.UNORDERED_LOSSY);
+        }
+
+        record Finish() implements HostAction<Peer> {
+            @Override
+            public Outcome<Peer> step(Peer self, Local at) {
+                if (self.isDone) return skip("is done");
+                var done = to(new Peer(true));
+                return at.index() == 0 ? done.send(at.self(), new Letter()) : done;
+            }
+        }
+
+        record Ignore() implements Receive<Peer, Letter> {
+            @Override
+            public Outcome<Peer> step(Peer self, Packet<Letter> in, Local at) {
+                return skip("does not read");
+            }
+        }
+
+        record Quiet(PacketCopies<Letter> letters) implements Final {
+            @Override
+            public boolean holds() {
+                return letters.isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void deadlockThatALossEndsIsFoundIfTheFinalClaimCountsCopies() {
+        var instance = Model.of(Unread.class).within(new Unread.Bounds());
+
+        var report = Agreement.check(instance, Plan.DEFAULT.withPartialOrder(Plan.PartialOrder.ON));
+
+        assertEquals("deadlock", report.verdict().label());
     }
 }

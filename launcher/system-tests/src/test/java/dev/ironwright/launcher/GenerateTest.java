@@ -57,10 +57,10 @@ class GenerateTest {
 
     @Tag("integration")
     @Test
-    void generateSucceedsAfterAnIncompleteSearchAndNamesTheLimit() {
+    void generateIsInconclusiveAfterAnIncompleteSearchAndNamesTheLimit() {
         var out = folder.resolve("part");
         var run = Run.of("generate", "paxos", "--out", out.toString(), "--max-states", "200");
-        assertEquals(0, run.exit(), run.out() + run.err());
+        assertEquals(78, run.exit(), run.out() + run.err());
         assertTrue(run.out().contains("stopped at --max-states 200"), run.out());
     }
 

@@ -73,6 +73,33 @@ public record ClaimType(
         return claimInterface.isAssignableFrom(record);
     }
 
+    /// Returns true if the claim's result can depend on the packets in the network.
+    public boolean readsPackets() {
+        return Stream.concat(components.stream(), witness.stream())
+                .anyMatch(ClaimType::readsPackets);
+    }
+
+    private static boolean readsPackets(Component component) {
+        return switch (component) {
+            case Component.Packets _,
+                    Component.QueuedPackets _,
+                    Component.AllPackets _,
+                    Component.AllCopies _,
+                    Component.Inboxes _ ->
+                    true;
+            case Component.Abstraction(var _, var refinement) -> refinement.readsPackets();
+            case Component.Hosts _,
+                    Component.AllHosts _,
+                    Component.Changes _,
+                    Component.SharedVariables _,
+                    Component.GhostVariables _,
+                    Component.TheEnvironment _,
+                    Component.TheBounds _,
+                    Component.Values _ ->
+                    false;
+        };
+    }
+
     /// Returns true if the claim has a [Queued] component.
     public boolean readsOrder() {
         return components.stream().anyMatch(Component.QueuedPackets.class::isInstance);

@@ -7,6 +7,7 @@ import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
+import dev.ironwright.explorer.SearchShortcut;
 import dev.ironwright.explorer.Verdict.Limit;
 import dev.ironwright.explorer.internal.algorithm.SearchAllowance.Terms;
 import dev.ironwright.explorer.search.SearchContext;
@@ -179,7 +180,7 @@ final class CompetingSearches implements SearchAlgorithm {
         var instance = context.transitionTables().instance();
         if (allowance.totalWork() < workAtNextSymbolicTrial
                 || instance.hosts().size() > SymbolicSearch.MAX_HOSTS
-                || instance.setup().breaksConnections()
+                || !SearchShortcut.SYMBOLIC.supports(instance)
                 || context.control().stopped()) {
             return;
         }

@@ -1,6 +1,7 @@
 package dev.ironwright.explorer.internal.algorithm;
 
 import dev.ironwright.explorer.Order;
+import dev.ironwright.explorer.SearchShortcut;
 import dev.ironwright.explorer.SymmetryUse;
 import dev.ironwright.explorer.search.SearchContext;
 
@@ -32,6 +33,7 @@ sealed interface SearchAlgorithm extends AutoCloseable
                         || plan.selectsSets() && !context.transitionTables().beginsElsewhere();
         return usesSets
                         && plan.allowsSets()
+                        && SearchShortcut.HOST_SETS.supports(context.transitionTables().instance())
                         && context.claimMonitor().supportsQueries()
                         && !context.stateObserver().isObserving()
                 ? new CompetingSearches(context, reduction)

@@ -3,6 +3,7 @@ package dev.ironwright.explorer.internal.algorithm;
 import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Progress;
+import dev.ironwright.explorer.SearchShortcut;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.search.MemoryLimit;
@@ -79,11 +80,11 @@ final class SymbolicSearch implements SearchAlgorithm {
                             .formatted(MAX_HOSTS, transitionTables.hosts()),
                     "Lower the number of hosts, or use --search breadth-first.");
         }
-        // An effect on the sender's level cannot depend on whether the receiver is down.
-        if (transitionTables.instance().setup().breaksConnections()) {
+        var unsupported = SearchShortcut.SYMBOLIC.firstUnsupportedIn(transitionTables.instance());
+        if (unsupported.isPresent()) {
             throw Mistake.malformed(
                     transitionTables.instance().model().type(),
-                    "symbolic search does not support crashes and resets on connections",
+                    "symbolic search does not support " + unsupported.get().description(),
                     "Use --search breadth-first.");
         }
         limits = new SearchLimits(context, this::distinctStateCount, () -> 0);

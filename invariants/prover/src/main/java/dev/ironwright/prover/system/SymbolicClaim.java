@@ -1,6 +1,5 @@
 package dev.ironwright.prover.system;
 
-import dev.ironwright.invariants.claims.UncachedClaimCheck;
 import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.Claim;
@@ -142,9 +141,7 @@ public final class SymbolicClaim implements Property {
     /// A step of the checker can be several [ConnectionSteps], of which only the first changes
     /// anything but the network.
     private void requireSingleSteps() {
-        if (!isStateInvariant()
-                && UncachedClaimCheck.readsChannels(type)
-                && new ConnectionSteps(system).canBreak()) {
+        if (!isStateInvariant() && type.readsPackets() && new ConnectionSteps(system).canBreak()) {
             throw new UnsupportedConstructException(
                     "a step invariant or a refinement that reads packets, on connections that can"
                             + " break",

@@ -2,7 +2,6 @@ package dev.ironwright.prover.validation;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.claims.UncachedClaimCheck;
 import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.Values;
@@ -333,8 +332,7 @@ public final class TranslationValidator {
 
         private void compareObligation(
                 String stepName, List<Transition> transitions, SymbolicClaim claim) {
-            if (!connections.discardingRoles().isEmpty()
-                    && UncachedClaimCheck.readsChannels(claim.type())) {
+            if (!connections.discardingRoles().isEmpty() && claim.type().readsPackets()) {
                 return; // The claim may see a marker that the checker has already discarded.
             }
             var violations =

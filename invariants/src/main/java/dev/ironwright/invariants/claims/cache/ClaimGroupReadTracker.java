@@ -94,10 +94,12 @@ final class ClaimGroupReadTracker {
                             witnessCandidates.isEmpty()
                                     ? witnessCandidates
                                     : trackedCopy(witnessCandidates, readsByStatePart.getLast());
-                    return instrumentedClaims
-                            .instrumentedCopyOf(evaluator)
-                            .firstFailure(trackedCopies, trackedWitnesses)
-                            .isPresent();
+                    var copy = instrumentedClaims.instrumentedCopyOf(evaluator);
+                    // A tuple that the copy lacks reads nothing, so its fields would be missing
+                    // from the key.
+                    abandonTrackingUnless(
+                            copy.tupleCount(trackedCopies) == evaluator.tupleCount(valuesByPart));
+                    return copy.firstFailure(trackedCopies, trackedWitnesses).isPresent();
                 });
     }
 

@@ -107,7 +107,17 @@ final class LocalClaimVisibility implements ClaimVisibility {
             case Component.Changes(var stateClass) -> hasRole(stateClass, hostIndex);
             case Component.Abstraction(var _, var refinement) ->
                     readsHostState(refinement, hostIndex);
-            case Component.OfState _, Component.TheBounds _, Component.Values _ -> false;
+            case Component.Packets _,
+                    Component.QueuedPackets _,
+                    Component.AllPackets _,
+                    Component.AllCopies _,
+                    Component.Inboxes _,
+                    Component.SharedVariables _,
+                    Component.GhostVariables _,
+                    Component.TheEnvironment _,
+                    Component.TheBounds _,
+                    Component.Values _ ->
+                    false;
         };
     }
 

@@ -14,7 +14,6 @@ import dev.ironwright.invariants.claims.ClaimCache;
 import dev.ironwright.invariants.claims.ClaimEvaluator;
 import dev.ironwright.invariants.claims.ObservedPart;
 import dev.ironwright.invariants.claims.ObservedParts;
-import dev.ironwright.invariants.claims.UncachedClaimCheck;
 import dev.ironwright.invariants.claims.packets.PacketQueryMemoizer;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Refinement;
@@ -104,7 +103,7 @@ final class CachedAbstraction implements AbstractionFunction {
                 readsSlot[slot] |= inputPart.readsSlot(slot);
             }
         }
-        readsChannels = UncachedClaimCheck.readsChannels(claimType);
+        readsChannels = claimType.readsPackets();
         packetQueryMemoizer =
                 new PacketQueryMemoizer(transitionTables, claimType, inputParts, settings);
 

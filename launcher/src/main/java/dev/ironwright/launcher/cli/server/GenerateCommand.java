@@ -57,7 +57,7 @@ public final class GenerateCommand implements Command {
                 List.of(
                         "generate lock --out lock-service",
                         "generate lock --out lock-service --require proved",
-                        "generate MyProtocol.java --out build/mine --max-states 100000",
+                        "generate MyProtocol.java --out build/mine --max-time 60s --prove",
                         "generate iron-rsl --out rsl --keep --walks 100"),
                 OptionSpecs.modelParameter());
     }
