@@ -3,6 +3,8 @@ package dev.ironwright.protocols;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 
+import dev.ironwright.protocols.internal.TimelyPackets;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -80,5 +82,12 @@ public record Environment(
     /// Returns the host's clock, or tick 0 if it has none.
     public Clock clock(HostId host) {
         return clocks.getOrDefault(host, new Clock(0));
+    }
+
+    /// Returns true if a packet in flight must arrive within [Timely#delay]: a copy of it was sent
+    /// since synchrony began, or it [survives][Timely#survives]. Only a claim that rests on a
+    /// [Timely] assumption can call this method.
+    public boolean isTimely(Packet<?> packet) {
+        return TimelyPackets.contains(packet);
     }
 }

@@ -138,7 +138,7 @@ class IronRslAnswersTest {
                         "catchUpPause() < 1",
                         "return span(0, truncations, retry);",
                         "return 0;",
-                        "return isAnswer(it) && !isLost(it);",
+                        "return isAnswer(it) && time.isTimely(it);",
                         "return isAnswer(it);",
                         "viewOf(replica).equals(view()) && isLate(view())",
                         "viewOf(replica).equals(view())");

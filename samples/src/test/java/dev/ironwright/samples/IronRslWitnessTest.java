@@ -1,6 +1,7 @@
 package dev.ironwright.samples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.GlobalState;
@@ -14,8 +15,10 @@ import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Deadline;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.LeadsTo;
+import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Timed;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.internal.TimelyPackets;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
@@ -28,12 +31,15 @@ import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /// Runs the compiled IronRSL through a view change with a state transfer, and so shows that no time
 /// bound is vacuous.
@@ -71,9 +77,7 @@ class IronRslWitnessTest {
                         "return replica != 2;",
                         "return replica != 0;",
                         "synchronyStart() { return 0;",
-                        "synchronyStart() { return " + START + ";",
-                        "MessageReply reply) { return false;",
-                        "MessageReply reply) { return source.index() == 0;");
+                        "synchronyStart() { return " + START + ";");
         var model = NowClocks.bind(Prover.modelWithProofOnlyClaims(loaded));
         var deadlines = Values.filter(model.claims(), it -> it.is(Deadline.class));
         var idle = new TreeSet<>(Values.map(deadlines, ClaimType::name));
@@ -87,24 +91,23 @@ class IronRslWitnessTest {
                 assertTrue(TimelyWalks.holdIn(instance, claim.assumptions()), claim::name);
             }
             for (var claim : Values.filter(model.claims(), it -> it.is(Timed.class))) {
-                execution
-                        .instancesOf(claim)
-                        .forEach(it -> {
-                            assertTrue(((Timed) it).holds(), claim::name);
-                            if (it instanceof Deadline deadline && deadline.pending()) {
-                                idle.remove(claim.name());
-                            }
-                        });
+                assertFalse(
+                        execution.valuesOf(claim, it -> ((Timed) it).holds()).contains(false),
+                        claim::name);
+                if (execution
+                        .valuesOf(
+                                claim, it -> it instanceof Deadline deadline && deadline.pending())
+                        .contains(true)) {
+                    idle.remove(claim.name());
+                }
             }
             var theorem = model.claim("ClientIsAnswered").orElseThrow();
-            var triggered =
-                    execution
-                            .instancesOf(theorem)
-                            .map(LeadsTo.class::cast)
-                            .filter(LeadsTo::from)
-                            .toList();
+            var conclusions =
+                    execution.valuesOf(
+                            theorem,
+                            it -> Optional.of((LeadsTo) it).filter(LeadsTo::from).map(LeadsTo::to));
             assertEquals(
-                    List.of(false, true), triggered.stream().map(LeadsTo::to).distinct().toList());
+                    List.of(false, true), conclusions.stream().flatMap(Optional::stream).toList());
         }
 
         assertEquals(List.of(), List.copyOf(idle));
@@ -116,32 +119,47 @@ class IronRslWitnessTest {
         return model.within(settings, Optional.empty()).withClocksTo(LAST_TICK);
     }
 
-    private static List<GlobalState> run(Instance instance, Random random) {
+    /// A state, and the packets that were sent since synchrony began.
+    private record Moment(GlobalState state, Set<Packet<?>> late) {
+        Moment after(Trace.Transition transition, boolean hasBegun) {
+            var sent = new HashSet<>(late);
+            if (hasBegun && transition.step() instanceof Step.Taken step) {
+                sent.addAll(step.sent());
+            }
+            return new Moment(transition.after(), sent);
+        }
+    }
+
+    private static List<Moment> run(Instance instance, Random random) {
         var generator = new SuccessorGenerator(instance.claiming(List.of()));
-        var states = new ArrayList<>(generator.initialStates());
+        var moments =
+                new ArrayList<>(
+                        Values.map(generator.initialStates(), it -> new Moment(it, Set.of())));
         for (int tick = 0; tick < LAST_TICK; tick++) {
             boolean isFirstLeaderUp = tick < START;
             while (true) {
-                var state = states.getLast();
+                var moment = moments.getLast();
                 var due =
-                        Values.filter(
-                                generator.successors(state),
-                                it -> !it.after().equals(state) && isTaken(it, isFirstLeaderUp));
+                        generator.successors(moment.state).stream()
+                                .filter(it -> isTaken(it, isFirstLeaderUp))
+                                .map(it -> moment.after(it, !isFirstLeaderUp))
+                                .filter(it -> !it.equals(moment))
+                                .toList();
                 if (due.isEmpty()) {
                     break;
                 }
-                states.add(due.get(random.nextInt(due.size())).after());
+                moments.add(due.get(random.nextInt(due.size())));
             }
             for (var host : instance.hosts()) {
                 var step = new Step.Tick(host);
                 var ticks =
                         Values.filter(
-                                generator.successors(states.getLast()),
+                                generator.successors(moments.getLast().state),
                                 it -> it.step().equals(step));
-                states.add(ticks.getFirst().after());
+                moments.add(moments.getLast().after(ticks.getFirst(), false));
             }
         }
-        return states;
+        return moments;
     }
 
     /// Omits ticks, and steps that the assumptions do not force.
@@ -165,17 +183,28 @@ class IronRslWitnessTest {
     /// The states of an execution, in which claims can be evaluated.
     private static final class Execution {
         private final Tables tables;
+        private final List<Moment> moments;
         private final List<int[]> vectors;
 
-        Execution(Instance instance, List<GlobalState> states) {
+        Execution(Instance instance, List<Moment> moments) {
+            this.moments = moments;
             tables = new Tables(instance.claiming(List.of()));
-            vectors = Values.map(states, new StateVectorCodec(tables)::encode);
+            var codec = new StateVectorCodec(tables);
+            vectors = Values.map(moments, it -> codec.encode(it.state));
         }
 
-        /// Returns all tuples of a claim in all states, in the order of the states.
-        Stream<Claim> instancesOf(ClaimType claim) {
+        /// Returns the distinct results for all tuples of a claim, in the order of the states.
+        <T> Set<T> valuesOf(ClaimType claim, Function<Claim, T> condition) {
             var tuples = new FixedTuples(tables).of(claim, () -> (_, _) -> 0);
-            return vectors.stream().flatMap(state -> tuples.stream().map(it -> it.at(state)));
+            var results = new LinkedHashSet<T>();
+            for (int i = 0; i < vectors.size(); i++) {
+                var state = vectors.get(i);
+                results.addAll(
+                        TimelyPackets.with(moments.get(i).late::contains)
+                                .call(() ->
+                                        Values.map(tuples, it -> condition.apply(it.at(state)))));
+            }
+            return results;
         }
     }
 }

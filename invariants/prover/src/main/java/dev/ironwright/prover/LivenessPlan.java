@@ -5,7 +5,7 @@ import dev.ironwright.protocols.Temporal;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Model;
-import dev.ironwright.prover.liveness.SynchronyStart;
+import dev.ironwright.prover.system.SynchronyStart;
 
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -76,7 +76,7 @@ record LivenessPlan(Model model, ProofPlans plans, List<ClaimType> required) {
                 .filter(it ->
                         it.is(Temporal.class) && plans.withLemmas(List.of(it)).contains(claim))
                 .flatMap(it -> model.assumptionsOf(it).stream())
-                .filter(it -> it.is(FairOnly.class) || SynchronyStart.losesPackets(it))
+                .filter(it -> it.is(FairOnly.class) || SynchronyStart.isDeclaredBy(it.record()))
                 .distinct()
                 .toList();
     }

@@ -1,6 +1,7 @@
 package dev.ironwright.prover;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Comparators;
 
 import dev.ironwright.explorer.Edge;
 import dev.ironwright.explorer.Remarks;
@@ -23,6 +24,7 @@ import dev.ironwright.prover.liveness.FairStep;
 import dev.ironwright.prover.liveness.Remark;
 import dev.ironwright.prover.validation.ModelSizes;
 import dev.ironwright.prover.validation.TimelyWalks;
+import dev.ironwright.prover.validation.TimelyWalks.Evidence;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,7 +76,8 @@ final class TimelySearch {
         return instances.stream().flatMap(it -> violationIn(it, claim).stream()).findFirst();
     }
 
-    /// Returns a remark unless a timely execution is known to which the claim applies.
+    /// Returns a remark unless a timely execution is known to which the claim applies, and in
+    /// which time passes.
     ///
     /// @param named the instances that the model names for this purpose
     Optional<Remark> witnessRemarkOf(ClaimType claim, List<Instance> named) {
@@ -87,20 +90,39 @@ final class TimelySearch {
                                     + " to satisfy its assumptions"));
         }
         // A choice has no trigger, and cannot be evaluated without its value.
-        boolean isIdle =
-                !claim.is(Chooses.class)
-                        && instances.stream()
-                                .noneMatch(it ->
-                                        walksOf(it, claim).trigger(claim)
-                                                || walksOf(extended(it), claim).trigger(claim));
-        return isIdle
-                ? Optional.of(
-                        Remark.noWitness(
-                                claim.is(Deadline.class)
-                                        ? "`pending()` was false throughout some random timely"
-                                                + " executions"
-                                        : "random timely executions did not trigger it"))
-                : Optional.empty();
+        if (claim.is(Chooses.class)) {
+            return Optional.empty();
+        }
+        var best = Evidence.IDLE;
+        for (var instance : instances) {
+            for (var tried : List.of(instance, extended(instance))) {
+                if (best != Evidence.WITNESS) {
+                    best = Comparators.max(best, walksOf(tried, claim).evidenceFor(claim));
+                }
+            }
+        }
+        return gapIn(best, claim).map(Remark::noWitness);
+    }
+
+    private static Optional<String> gapIn(Evidence evidence, ClaimType claim) {
+        var end = claim.is(Deadline.class) ? "`due()`" : "its time limits";
+        return switch (evidence) {
+            case IDLE ->
+                    Optional.of(
+                            claim.is(Deadline.class)
+                                    ? "`pending()` was false throughout some random timely"
+                                            + " executions"
+                                    : "random timely executions did not trigger it");
+            case TOO_LATE ->
+                    Optional.of(
+                            "timely executions are tested only until tick %s, which is before %s"
+                                    .formatted(TimelyWalks.LAST_WITNESS_TICK, end));
+            case TIME_STOPS ->
+                    Optional.of(
+                            "in random timely executions, time stopped before the clocks passed "
+                                    + end);
+            case WITNESS -> Optional.empty();
+        };
     }
 
     private Optional<Instance> smallInstanceFor(ClaimType claim) {

@@ -11,143 +11,149 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.prover.liveness.Remark;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Tests time limits that start late, and the loss of packets before them. The solver and the
 /// walks implement them separately, and must agree on each exact bound.
 class SynchronyStartTest {
-    private static final String LOSES = "return isLost(packet);";
-    private static final String START = "return bounds.start;";
+    private static final String START = "public int start() { return bounds.start; }";
+    private static final String SURVIVES =
+            " public boolean survives(Packet<?> it) { return true; }";
+    private static final String DUE = "return bounds.start + 4;";
 
-    /// A caller rings with its current number, which it may change once. The first number is lost.
+    /// A caller rings initially, and again and again. Its rings are equal, so on the default
+    /// network only the first one changes the state.
     private static final String BELL =
             """
             import dev.ironwright.protocols.*;
             public class Bell implements Protocol<Bell.Bounds> {
                 record Bounds(@Default("3") @Range(min = 0) int start) {}
-                record Caller(int number) {}
+                record Caller() {}
                 record Porter(boolean hasHeard) {}
-                record Ring(int number) implements Message {}
+                record Ring() implements Message {}
                 public Setup setup(Bounds bounds) {
                     return new Setup()
-                            .hosts(Caller.class, 1, _ -> Outcome.to(new Caller(0)))
+                            .hosts(Caller.class, 1, at -> Outcome.to(new Caller()).send(at.host(Porter.class), new Ring()))
                             .hosts(Porter.class, 1, _ -> Outcome.to(new Porter(false)))
                             .clocks(12, 1).fairClocks().fairDelivery().weaklyFair(Call.class).mayStop();
                 }
                 record Call() implements HostAction<Caller> {
-                    public Outcome<Caller> step(Caller self, Local at) {
-                        return to(self).send(at.host(Porter.class), new Ring(self.number));
-                    }
-                }
-                record Renumber() implements HostAction<Caller> {
-                    public Outcome<Caller> step(Caller self, Local at) { return to(new Caller(1)); }
+                    public Outcome<Caller> step(Caller self, Local at) { return to(self).send(at.host(Porter.class), new Ring()); }
                 }
                 record Hear() implements Receive<Porter, Ring> {
                     public Outcome<Porter> step(Porter self, Packet<Ring> in, Local at) { return to(new Porter(true)); }
                 }
-                static boolean isLost(Packet<?> packet) { return packet.message() instanceof Ring it && it.number == 0; }
-                static boolean reaches(Packet<Ring> ring, At<Porter> porter) {
-                    return ring.destination().equals(porter.id()) && !isLost(ring);
+                static boolean reaches(Packet<Ring> ring, At<Porter> porter, Environment time) {
+                    return ring.destination().equals(porter.id()) && time.isTimely(ring);
                 }
                 @Assumed("Steps eventually take at most two ticks.") record Synchrony(Bounds bounds) implements Timely {
                     public int period() { return 2; }
                     public int delay() { return 2; }
                     public int start() { return bounds.start; }
-                    public boolean loses(Packet<?> packet) { return isLost(packet); }
-                }
-                @ProofOnly @Proof(uses = Synchrony.class) @Helpful(Call.class)
-                record Rings(At<Caller> caller, At<Porter> porter, Packets<Ring> rings, Environment time, Bounds bounds)
-                        implements Deadline {
-                    public HostId clock() { return caller.id(); }
-                    public boolean pending() { return rings.stream().noneMatch(it -> reaches(it, porter)); }
-                    public long due() { return bounds.start + 2; }
                 }
             }
             """;
 
-    /// Before the start, a call may send the lost packet, and so need not do the work.
-    private static final String LATE_RINGS =
-            edited(
-                    edited(
-                            BELL,
-                            "return rings.stream()",
-                            "return time.clock(caller.id()).tick() >= bounds.start &&"
-                                    + " rings.stream()"),
-                    "record Rings",
-                    "record Goal");
-
+    /// The first ring may be lost, so the bound includes one period for its repetition.
     private static final String HEARD =
             withMembers(
-                    edited(LATE_RINGS, "record Goal", "record Rings"),
+                    BELL,
                     """
-                    @ProofOnly @Proof(uses = {Synchrony.class, Rings.class})
-                    record Goal(At<Caller> caller, At<Porter> porter, Packets<Ring> rings, Environment time, Bounds bounds)
+                    @ProofOnly @Proof(uses = Synchrony.class) @Helpful(Call.class)
+                    record Rings(At<Caller> caller, At<Porter> porter, Packets<Ring> rings, Environment time, Bounds bounds)
                             implements Deadline {
-                        public HostId clock() { return caller.id(); }
+                        public HostId clock() { return porter.id(); }
+                        public boolean pending() {
+                            return time.clock(porter.id()).tick() >= bounds.start && !porter.state().hasHeard
+                                    && rings.stream().noneMatch(it -> reaches(it, porter, time));
+                        }
+                        public long due() { return bounds.start + 2; }
+                    }
+                    @ProofOnly @Proof(uses = {Synchrony.class, Rings.class})
+                    record Arrives(At<Porter> porter, Packets<Ring> rings, Environment time, Bounds bounds) implements Deadline {
+                        public HostId clock() { return porter.id(); }
                         public boolean pending() { return !porter.state().hasHeard && rings.stream().anyMatch(this::helps); }
+                        public long due() { return bounds.start + 2 + 2; }
+                        @Helpful boolean helps(Packet<Ring> it) { return reaches(it, porter, time); }
+                    }
+                    @ProofOnly @Proof(uses = {Rings.class, Arrives.class})
+                    record Goal(At<Porter> porter, Environment time, Bounds bounds) implements Deadline {
+                        public HostId clock() { return porter.id(); }
+                        public boolean pending() { return !porter.state().hasHeard; }
                         public long due() { return bounds.start + 4; }
-                        @Helpful boolean helps(Packet<Ring> it) { return reaches(it, porter); }
                     }
                     """);
+
+    /// This bound allows no time for a repetition, so it needs the first ring.
+    private static final String FIRST_RING =
+            withMembers(
+                            BELL,
+                            """
+                            @ProofOnly @Proof(uses = Synchrony.class)
+                            record Goal(Packet<Ring> ring, At<Porter> porter, Environment time, Bounds bounds) implements Deadline {
+                                public HostId clock() { return porter.id(); }
+                                public boolean pending() { return helps(ring) && !porter.state().hasHeard; }
+                                public long due() { return bounds.start + 2; }
+                                @Helpful boolean helps(Packet<Ring> it) { return it.equals(ring) && it.destination().equals(porter.id()); }
+                            }
+                            """)
+                    .replace("to(self).send(at.host(Porter.class), new Ring())", "stay()");
 
     /// The untimed lemma does not name the time limits, but the claim that rests on it does.
     private static final String EVENTUALLY =
             withMembers(
-                    edited(LATE_RINGS, "record Goal", "record Rings"),
+                    BELL,
                     """
                     @ProofOnly record Arrives(At<Porter> porter, Packets<Ring> rings) implements Settles {
                         public boolean from() { return rings.stream().anyMatch(this::helps); }
                         public boolean to() { return porter.state().hasHeard; }
-                        @Helpful boolean helps(Packet<Ring> it) { return reaches(it, porter); }
+                        @Helpful boolean helps(Packet<Ring> it) { return it.destination().equals(porter.id()); }
                     }
                     @ProofOnly @Proof(uses = {Synchrony.class, Arrives.class})
                     record Goal(At<Porter> porter, Packets<Ring> rings) implements LeadsTo {
-                        public boolean from() { return rings.stream().anyMatch(it -> reaches(it, porter)); }
+                        public boolean from() { return rings.stream().anyMatch(it -> it.destination().equals(porter.id())); }
                         public boolean to() { return porter.state().hasHeard; }
                     }
                     """);
 
-    /// Once synchrony has begun, the set of lost packets is complete.
-    private static final String NO_LATE_LOSS =
+    /// No packet is timely before some clock has reached the start.
+    private static final String NOT_EARLY =
             withMembers(
-                            edited(
-                                    edited(BELL, "record Call()", "record Call(Clock now)"),
-                                    "new Ring(self.number)",
-                                    "new Ring(now.tick() >= 3 ? self.number - 2 : 1)"),
-                            """
-                            @ProofOnly @Proof(uses = Synchrony.class)
-                            record Goal(Packets<Ring> rings, Bounds bounds) implements Timed {
-                                public boolean holds() { return bounds.start > 3 || rings.stream().noneMatch(it -> isLost(it)); }
-                            }
-                            """)
-                    .replace("it.number == 0", "it.number < 0");
+                    BELL,
+                    """
+                    @ProofOnly @Proof(uses = Synchrony.class)
+                    record Goal(Packets<Ring> rings, Environment time, Bounds bounds) implements Timed {
+                        public boolean holds() {
+                            return !time.isTimely(new Packet<>(HostId.of(Caller.class, 0), HostId.of(Porter.class, 0), new Ring()))
+                                    || time.clocks().values().stream().anyMatch(it -> it.tick() >= bounds.start);
+                        }
+                    }
+                    """);
 
-    private static final String TIGHT = edited(HEARD, "bounds.start + 4", "bounds.start + 3");
-    private static final String LATER_START = edited(LATE_RINGS, START, "return bounds.start + 1;");
+    private static final String TIGHT = edited(HEARD, DUE, "return bounds.start + 3;");
+    private static final String LATER_START = edited(HEARD, START, START.replace(";", " + 1;"));
+    private static final String TOO_EARLY = edited(NOT_EARLY, ">= bounds.start", "> bounds.start");
 
-    /// The only packet is lost, so the porter may wait forever.
-    private static final String NEEDS_LOST =
-            HEARD.replace(" && !isLost(ring)", "")
-                    .replace("{Synchrony.class, Rings.class}", "Synchrony.class")
-                    .replace(
-                            "to(self).send(at.host(Porter.class), new Ring(self.number))", "stay()")
-                    .replace(
-                            "_ -> Outcome.to(new Caller(0))",
-                            "at -> Outcome.to(new Caller(0)).send(at.host(Porter.class), new"
-                                    + " Ring(0))");
+    private static String surviving(String source) {
+        return edited(source, START, START + SURVIVES);
+    }
 
-    private static final String EARLY_LOSS =
-            edited(NO_LATE_LOSS, "bounds.start > 3", "bounds.start > 4");
+    private static String consuming(String source) {
+        return edited(source, ".clocks(12, 1)", ".over(Network.UNORDERED).clocks(12, 1)");
+    }
 
     @Tag("integration")
     @Test
-    void proofStatesTheStartAndTheLoss() {
+    void boundThatIncludesTheRepetitionIsProved() {
         var report = prove(HEARD, EXPLAINED);
 
         assertProved(report);
@@ -155,12 +161,80 @@ class SynchronyStartTest {
         assertTrue(
                 report.assumptions().stream()
                         .anyMatch(it ->
-                                it.contains("reaches `bounds.start`") && it.contains("`loses`")),
+                                it.contains("reaches `bounds.start`")
+                                        && it.endsWith("need not arrive.")),
                 report.assumptions()::toString);
     }
 
+    @Tag("integration")
+    @Test
+    void boundThatOmitsTheRepetitionIsViolated() {
+        var outcome = prove(TIGHT, EXPLAINED).outcome();
+
+        assertEquals(
+                Optional.of("Goal"),
+                assertInstanceOf(ProofOutcome.Violated.class, outcome).claimName());
+    }
+
+    @Tag("integration")
+    @Test
+    void earlyPacketIsNotHelpful() {
+        rejected("an early packet", "sent since synchrony began", FIRST_RING).assertCaught();
+    }
+
+    @Test
+    void removedMethodIsRejected() {
+        rejected("lost packets", "declares `loses`", HEARD)
+                .with(START, START + SURVIVES.replace("survives", "loses"))
+                .assertCaught();
+    }
+
+    /// The deadline becomes pending, but no clock can then pass it.
+    @Tag("integration")
+    @Test
+    void witnessMustPassTheDeadline() {
+        var stopped =
+                withMembers(
+                        edited(BELL, ".mayStop()", ".mayStop().assume(\"it\", Soon.class)"),
+                        """
+                        @ProofOnly @Proof(uses = Synchrony.class)
+                        record Goal(At<Porter> porter, Environment time, Bounds bounds) implements Deadline {
+                            public HostId clock() { return porter.id(); }
+                            public boolean pending() { return time.clock(clock()).tick() == bounds.start; }
+                            public long due() { return bounds.start + 4; }
+                        }
+                        record Soon(At<Caller> caller, Environment time, Bounds bounds) implements Constraint {
+                            public boolean holds() { return time.clock(caller.id()).tick() <= bounds.start + 4; }
+                        }
+                        """);
+
+        var remark = witnessRemarkOf(stopped).orElseThrow();
+        assertTrue(remark.contains("time stopped"), remark);
+    }
+
+    @Tag("extended")
+    @Test
+    void witnessRunsPastTheLastTickOfTheSetup() {
+        assertEquals(
+                Optional.empty(),
+                witnessRemarkOf(edited(HEARD, DUE, "return bounds.start + 500;")));
+        var remark =
+                witnessRemarkOf(edited(HEARD, DUE, "return bounds.start + 50_000;")).orElseThrow();
+        assertTrue(remark.contains("only until tick 1024"), remark);
+    }
+
+    private static Optional<String> witnessRemarkOf(String source) {
+        var proof = prove(source, EXPLAINED).findings().livenessProofs().getLast();
+        return proof.remarkOf(Remark.Kind.NO_WITNESS).map(Object::toString);
+    }
+
     static Stream<String> trueClaims() {
-        return Stream.of(LATE_RINGS, EVENTUALLY, NO_LATE_LOSS);
+        return Stream.of(
+                consuming(HEARD),
+                surviving(FIRST_RING),
+                surviving(EVENTUALLY),
+                NOT_EARLY,
+                consuming(NOT_EARLY));
     }
 
     /// The walks precede the solver, so they must not refute these either.
@@ -173,11 +247,7 @@ class SynchronyStartTest {
 
     static Stream<String> falseClaims() {
         return Stream.of(
-                TIGHT,
-                LATER_START,
-                edited(LATE_RINGS, LOSES, "return false;"),
-                NEEDS_LOST,
-                edited(EARLY_LOSS, "@Default(\"3\")", "@Default(\"4\")"));
+                consuming(TIGHT), LATER_START, FIRST_RING, TOO_EARLY, consuming(TOO_EARLY));
     }
 
     @Tag("long")
@@ -194,35 +264,28 @@ class SynchronyStartTest {
     }
 
     static Stream<LivenessTrap> traps() {
-        var doesTheWork = "Call does the work";
         var isFair = "the delivery of the helpful packets is fair";
-        var throwing = "if (bounds.start > 30) throw new IllegalStateException(); ";
-        var anyRing = "ring.destination().equals(porter.id());";
-        var goodRing = "ring.destination().equals(porter.id()) && !isLost(ring);";
+        var isLate = "sent since synchrony began";
+        var throwing = "{ if (bounds.start > 30) throw new IllegalStateException();";
         return Stream.of(
-                rejected("a tight bound", "leaves enough time", TIGHT),
-                rejected("a start that throws", "`start()` does not throw", LATE_RINGS)
-                        .with(START, throwing + START),
-                rejected("a lost packet that helps", "delivery of Ring is enabled", HEARD)
-                        .with(goodRing, anyRing),
-                rejected("a lost packet that helps a lemma", isFair, EVENTUALLY)
-                        .with(goodRing, anyRing),
-                rejected("a loss that throws, and is not delivered", isFair, EVENTUALLY)
-                        .with(LOSES, throwing + LOSES),
-                rejected("a loss that throws, and is still sent", doesTheWork, LATE_RINGS)
-                        .with(LOSES, throwing + LOSES),
-                rejected("a useless packet that is not lost", doesTheWork, LATE_RINGS)
-                        .with(LOSES, "return false;"),
-                rejected(
-                        "a packet that is lost just before the start",
-                        "Call preserves it",
-                        EARLY_LOSS),
-                rejected("a start that throws, and ends no loss", "Call preserves it", NO_LATE_LOSS)
+                rejected("a tight bound", "its lemmas imply it", TIGHT),
+                rejected("no time for the repetition", "leaves enough time", HEARD)
+                        .with("bounds.start + 2 + 2", "bounds.start + 3"),
+                rejected("a start that throws", "`start()` does not throw", HEARD)
+                        .with(START, START.replace("{", throwing)),
+                rejected("an early copy that helps", isLate, consuming(FIRST_RING)),
+                rejected("an early packet that helps a lemma", isFair, EVENTUALLY),
+                rejected("a survival that throws", isFair, EVENTUALLY)
+                        .with(START, START + SURVIVES.replace("{", throwing)),
+                rejected("a packet that is timely at the start", "it holds initially", TOO_EARLY),
+                rejected("a lemma without limits", "isTimely in a claim without", EVENTUALLY)
                         .with(
-                                START,
-                                "if (bounds.start == 1) throw new IllegalStateException(); "
-                                        + START),
-                rejected("a loss of the state", "other than the bounds", LATE_RINGS)
+                                "Arrives(At<Porter> porter,",
+                                "Arrives(Environment time, At<Porter> porter,")
+                        .with(
+                                "it) { return it.destination().equals(porter.id());",
+                                "it) { return reaches(it, porter, time);"),
+                rejected("a start in the state", "other than the bounds", HEARD)
                         .with("Synchrony(Bounds", "Synchrony(At<Caller> caller, Bounds"));
     }
 

@@ -12,6 +12,7 @@ final class EnvironmentMethods {
         return switch (call.signature()) {
             case "clock/1" -> environment.clockOf(call.argument(0));
             case "clocks/0" -> environment.clocksByHost();
+            case "isTimely/1" -> Value.of(environment.isTimely(call.argument(0)));
             default ->
                     throw new UnsupportedConstructException(
                             "the method Environment." + call.name(), SymbolicClocks.View.REMEDY);

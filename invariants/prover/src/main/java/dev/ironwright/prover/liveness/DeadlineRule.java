@@ -21,6 +21,7 @@ import dev.ironwright.prover.logic.Terms;
 import dev.ironwright.prover.system.SymbolicDomains.Readings;
 import dev.ironwright.prover.system.SymbolicState;
 import dev.ironwright.prover.system.SymbolicStep;
+import dev.ironwright.prover.system.SynchronyStart;
 import dev.ironwright.prover.system.TransitionSystem;
 import dev.ironwright.prover.value.Chosen;
 import dev.ironwright.prover.value.Equality;
@@ -112,6 +113,12 @@ final class DeadlineRule {
                             "a helpful packet is in flight",
                             CHANGE_STEP,
                             () -> not(packetsOf(helpful).isEmpty())));
+            obligations.add(
+                    whilePending(
+                            "the helpful packets were sent since synchrony began",
+                            "select them with Environment.isTimely, or declare that an earlier one"
+                                    + " `survives`",
+                            () -> packetsOf(helpful).allMatch(it -> start.isTimely(state, it))));
         }
         obligations.addAll(
                 Obligation.ofSteps(

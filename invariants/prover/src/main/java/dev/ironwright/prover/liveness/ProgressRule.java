@@ -138,7 +138,10 @@ final class ProgressRule {
         var packets = packetsOf(helpful, state);
         suffix.require(
                 "the delivery of the helpful packets is fair",
-                () -> and(suffix.isPending(), not(packets.allMatch(fairness::isDelivered))));
+                () ->
+                        and(
+                                suffix.isPending(),
+                                not(packets.allMatch(it -> fairness.isDelivered(state, it)))));
         var moments = listening.isEmpty() ? sending : listening;
         requireEnabled(
                 fairStep,

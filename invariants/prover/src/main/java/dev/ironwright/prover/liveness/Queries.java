@@ -204,20 +204,9 @@ public final class Queries {
                         title, assumed, Instantiation.expandSmallRanges(goal), Effort.MATCHING);
     }
 
-    /// Returns the condition that a step can go in a way that satisfies a condition, and that the
-    /// claim's time limits allow.
+    /// Returns the condition that a step can go in a way that satisfies a condition.
     Term anyStep(String stepName, Function<SymbolicStep, Term> condition) {
-        return invariants
-                .stepsFrom
-                .apply(stepName)
-                .anyMatch(step -> Failures.and(condition.apply(step), () -> isAllowed(step)));
-    }
-
-    private Term isAllowed(SymbolicStep step) {
-        return and(
-                Values.map(
-                        claim.type().timeLimits(),
-                        it -> new SynchronyStart(system, it).allows(state, step)));
+        return invariants.stepsFrom.apply(stepName).anyMatch(condition);
     }
 
     /// Shows that a condition is false for each of the steps, as far as the facts allow them.

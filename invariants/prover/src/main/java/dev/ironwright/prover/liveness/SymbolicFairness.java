@@ -10,6 +10,7 @@ import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.protocols.FairOnly;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Receive;
+import dev.ironwright.protocols.Timely;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.ClaimType;
@@ -23,6 +24,7 @@ import dev.ironwright.prover.system.EnvironmentSteps;
 import dev.ironwright.prover.system.SymbolicDomains.Readings;
 import dev.ironwright.prover.system.SymbolicState;
 import dev.ironwright.prover.system.SymbolicStep;
+import dev.ironwright.prover.system.SynchronyStart;
 import dev.ironwright.prover.system.TransitionSystem;
 import dev.ironwright.prover.value.Equality;
 import dev.ironwright.prover.value.Failures;
@@ -77,7 +79,7 @@ public final class SymbolicFairness {
     private final List<FairStep> fairSteps = new ArrayList<>();
     private final AssumedConstraints constraints;
 
-    /// The [FairOnly] assumptions, and the time limits that lose packets.
+    /// The [FairOnly] assumptions, and the time limits that have a start.
     private final List<ClaimType> limits;
 
     public SymbolicFairness(TransitionSystem system) {
@@ -234,15 +236,18 @@ public final class SymbolicFairness {
     }
 
     /// Returns true only if the receipt of a packet is fair.
-    public Term isDelivered(Value packet) {
-        return and(keepsRunning(packet.field(1)), mustArrive(packet));
+    public Term isDelivered(SymbolicState state, Value packet) {
+        return and(keepsRunning(packet.field(1)), mustArrive(state, packet));
     }
 
-    private Term mustArrive(Value packet) {
-        var losses = Values.filter(limits, SynchronyStart::losesPackets);
+    private Term mustArrive(SymbolicState state, Value packet) {
+        var starts = Values.filter(limits, it -> it.is(Timely.class));
         return and(
                 isWithinLimits("delivers", packet),
-                not(or(Values.map(losses, it -> new SynchronyStart(system, it).mayLose(packet)))));
+                and(
+                        Values.map(
+                                starts,
+                                it -> new SynchronyStart(system, it).isTimely(state, packet))));
     }
 
     private Term isWithinLimits(String method, Value subject) {
@@ -420,7 +425,7 @@ public final class SymbolicFairness {
                 ? keepsRunning(step.host())
                 : and(
                         keepsRunning(step.host()),
-                        mustArrive(step.received()),
+                        mustArrive(state, step.received()),
                         canArrive(fairStep, state, step.received()));
     }
 
@@ -464,7 +469,7 @@ public final class SymbolicFairness {
                                         step ->
                                                 and(
                                                         Equality.of(step.received(), head),
-                                                        mustArrive(head),
+                                                        mustArrive(state, head),
                                                         StepChanges.changes(
                                                                 system, state, step)))));
     }

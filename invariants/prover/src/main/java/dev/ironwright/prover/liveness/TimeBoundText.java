@@ -5,6 +5,7 @@ import dev.ironwright.protocols.LimitedSkew;
 import dev.ironwright.protocols.Timely;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.prover.source.Methods;
+import dev.ironwright.prover.system.SynchronyStart;
 
 import java.util.Optional;
 
@@ -29,15 +30,16 @@ public record TimeBoundText(Methods methods) {
         var text =
                 "Under %s, the longest wait, in ticks of any clock, is `%s` for an enabled fair action and `%s` for a fair delivery."
                         .formatted(assumption.name(), period, delay);
-        if (SynchronyStart.isDeclaredBy(assumption)) {
-            var start = methods.resultTextOf(assumption.record(), Timely.class, "start");
-            text += " These limits start when a clock reaches `%s`.".formatted(start);
+        if (!SynchronyStart.isDeclaredBy(assumption.record())) {
+            return text;
         }
-        return SynchronyStart.losesPackets(assumption)
-                ? text
-                        + " A packet that it `loses` need not arrive, and is not sent after that"
-                        + " start."
-                : text;
+        return text
+                + " These limits start when a clock reaches `%s`. A packet that is sent before then need not arrive%s."
+                        .formatted(
+                                methods.resultTextOf(assumption.record(), Timely.class, "start"),
+                                SynchronyStart.namesSurvivors(assumption.record())
+                                        ? ", unless it `survives`"
+                                        : "");
     }
 
     /// Returns the sentence that a [LimitedSkew] assumption states.

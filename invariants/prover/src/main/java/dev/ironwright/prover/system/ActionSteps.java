@@ -288,7 +288,9 @@ record ActionSteps(
         var step = Value.composite(Ghost.HostStep.class, hostId, action, received, sentPackets);
         var nextGhosts =
                 Maps.toMap(system.ghostClasses(), it -> ghostAfter(it, role, step, change));
+        var remaining = state.lateCopies().without(receivedPacket, state.network());
         return moved.withGhosts(nextGhosts)
+                .withLateCopies(remaining.withSent(sentPackets, hostId, state))
                 .withNetwork(state.network().after(delivery, sentPackets));
     }
 

@@ -175,7 +175,11 @@ public final class EnvironmentSteps {
     }
 
     static Value without(SymbolicState state, Value packet) {
-        return state.withNetwork(state.network().after(packet, SymbolicCollection.EMPTY)).asValue();
+        var network = state.network();
+        return state.withNetwork(network.after(packet, SymbolicCollection.EMPTY))
+                .withLateCopies(
+                        state.lateCopies().without(SymbolicNetwork.packetOf(packet), network))
+                .asValue();
     }
 
     private static SymbolicCollection crashSuccessors(

@@ -93,7 +93,8 @@ record InitialStates(Layout layout, MessageClasses messageClasses) {
                         Marker.UNDEFINED,
                         layout.initialGhosts(),
                         network,
-                        SymbolicClocks.ZERO);
+                        SymbolicClocks.ZERO,
+                        LateCopies.initiallyIn(network));
         return layout.initialShared()
                 .orElseGet(() -> SymbolicCollection.of(Marker.UNDEFINED))
                 .anyMatch(shared -> condition.apply(state.withShared(shared)));

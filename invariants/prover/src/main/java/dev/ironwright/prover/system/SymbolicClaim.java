@@ -410,13 +410,22 @@ public final class SymbolicClaim implements Property {
                     throw new UnsupportedConstructException(
                             "a PacketCopies component", "Use Packets.");
             case Component.TheEnvironment _ when layout.clocks().isPresent() ->
-                    SymbolicCollection.of(
-                            new Value.Internal(new SymbolicClocks.View(layout, after.clocks())));
+                    SymbolicCollection.of(environmentIn(after));
             case Component.TheEnvironment _ ->
                     throw new UnsupportedConstructException(
                             "an Environment component in a model without clocks",
                             SymbolicClocks.View.REMEDY);
         };
+    }
+
+    private Value environmentIn(SymbolicState state) {
+        Optional<Function<Value, Term>> timeliness =
+                type.timeLimits().stream()
+                        .findFirst()
+                        .map(it ->
+                                packet -> new SynchronyStart(system, it).isTimely(state, packet));
+        return new Value.Internal(
+                new SymbolicClocks.View(system.layout(), state.clocks(), timeliness));
     }
 
     private SymbolicCollection inboxOf(SymbolicState state, Class<?> messageType, Value hostId) {

@@ -25,7 +25,8 @@ public record SymbolicState(
         Value shared,
         Map<Class<?>, Value> ghosts,
         SymbolicNetwork network,
-        SymbolicClocks clocks) {
+        SymbolicClocks clocks,
+        LateCopies lateCopies) {
 
     /// Returns a state of a specification, which has only shared variables.
     static SymbolicState ofSpecification(Value shared) {
@@ -34,7 +35,8 @@ public record SymbolicState(
                 shared,
                 Map.of(),
                 SymbolicNetwork.empty(false),
-                SymbolicClocks.ZERO);
+                SymbolicClocks.ZERO,
+                LateCopies.NONE);
     }
 
     /// Returns the state that is an element of a collection of states.
@@ -73,7 +75,7 @@ public record SymbolicState(
                                         newState,
                                         hostStates.apply(role, index))
                                 : hostStates.apply(role, index);
-        return new SymbolicState(newStates, shared, ghosts, network, clocks);
+        return new SymbolicState(newStates, shared, ghosts, network, clocks, lateCopies);
     }
 
     /// Keeps the expression of each field that a step has only copied. A claim that reads no other
@@ -97,7 +99,7 @@ public record SymbolicState(
     }
 
     SymbolicState withShared(Value newShared) {
-        return new SymbolicState(hostStates, newShared, ghosts, network, clocks);
+        return new SymbolicState(hostStates, newShared, ghosts, network, clocks, lateCopies);
     }
 
     public Value ghost(Class<?> type) {
@@ -105,14 +107,18 @@ public record SymbolicState(
     }
 
     SymbolicState withGhosts(Map<Class<?>, Value> newGhosts) {
-        return new SymbolicState(hostStates, shared, newGhosts, network, clocks);
+        return new SymbolicState(hostStates, shared, newGhosts, network, clocks, lateCopies);
     }
 
     SymbolicState withNetwork(SymbolicNetwork newNetwork) {
-        return new SymbolicState(hostStates, shared, ghosts, newNetwork, clocks);
+        return new SymbolicState(hostStates, shared, ghosts, newNetwork, clocks, lateCopies);
     }
 
     SymbolicState withClocks(SymbolicClocks newClocks) {
-        return new SymbolicState(hostStates, shared, ghosts, network, newClocks);
+        return new SymbolicState(hostStates, shared, ghosts, network, newClocks, lateCopies);
+    }
+
+    SymbolicState withLateCopies(LateCopies newCopies) {
+        return new SymbolicState(hostStates, shared, ghosts, network, clocks, newCopies);
     }
 }

@@ -226,7 +226,8 @@ public final class TransitionSystem {
                         : SymbolicNetwork.arbitrary(layout.network().consumes(), unknowns),
                 layout.clocks().isPresent()
                         ? SymbolicClocks.arbitrary(prefix)
-                        : SymbolicClocks.ZERO);
+                        : SymbolicClocks.ZERO,
+                LateCopies.arbitrary(prefix));
     }
 
     /// Returns the reading of a host's clock.

@@ -5,6 +5,7 @@ import static dev.ironwright.prover.logic.Terms.equal;
 import static dev.ironwright.prover.logic.Terms.or;
 import static dev.ironwright.prover.validation.CompiledFairness.identityOf;
 import static dev.ironwright.prover.validation.CompiledFairness.subjectOf;
+import static dev.ironwright.prover.validation.TimelySteps.isAlwaysTimely;
 
 import com.google.common.collect.Maps;
 
@@ -25,6 +26,7 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Temporal;
 import dev.ironwright.protocols.Timely;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.internal.TimelyPackets;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Records;
 import dev.ironwright.protocols.model.UsualCause;
@@ -140,7 +142,8 @@ public final class LivenessValidator {
                             .reversed()) {
                 encodings.forEach((state, encoding) -> {
                     var comparison = new Comparison(size, state, encoding.withSameStates());
-                    notingErrors(size, () -> comparison.compareClaim(claim, tuple.apply(state)));
+                    notingErrors(
+                            size, () -> comparison.compareInEarlyState(claim, tuple.apply(state)));
                 });
             }
         }
@@ -218,7 +221,17 @@ public final class LivenessValidator {
             constants = new SampledConstants(calls);
         }
 
-        void compareClaim(TemporalClaim claim, Claim instance) {
+        /// An encoded state has no late copies of packets. [TimelyWalks] test their history.
+        void compareInEarlyState(TemporalClaim claim, Claim instance) {
+            var limits =
+                    Values.map(
+                            claim.type().timeLimits(),
+                            it -> (Timely) TimelyWalks.valueOf(it, size.size().instance()));
+            TimelyPackets.with(packet -> limits.stream().allMatch(it -> isAlwaysTimely(it, packet)))
+                    .run(() -> compareClaim(claim, instance));
+        }
+
+        private void compareClaim(TemporalClaim claim, Claim instance) {
             boolean arePacketsInFlight = true;
             for (var component : Records.components(instance.getClass())) {
                 var value = Records.get(component, instance);
@@ -273,7 +286,7 @@ public final class LivenessValidator {
                         () ->
                                 (assumption instanceof FairOnly limit && !limit.delivers(packet))
                                         || (assumption instanceof Timely times
-                                                && times.loses(packet));
+                                                && !isAlwaysTimely(times, packet));
                 if (CompiledCode.run(claim.type().name(), isExempt)) {
                     var subject = constants.of("subject", Optional.of(packet));
                     var key = List.of(claim, packet.message().getClass());
@@ -281,7 +294,7 @@ public final class LivenessValidator {
                             key,
                             "a packet is delivered",
                             false,
-                            () -> limited.isDelivered(subject));
+                            () -> limited.isDelivered(current, subject));
                 }
             }
         }

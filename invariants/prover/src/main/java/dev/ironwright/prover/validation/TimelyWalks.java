@@ -1,10 +1,14 @@
 package dev.ironwright.prover.validation;
 
+import com.google.common.collect.Comparators;
+import com.google.common.math.IntMath;
+
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.protocols.AlwaysEventually;
+import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Chain;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Deadline;
@@ -23,12 +27,15 @@ import dev.ironwright.protocols.model.Component;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Records;
 import dev.ironwright.prover.liveness.FairStep;
+import dev.ironwright.prover.validation.TimelySteps.Moment;
 import dev.ironwright.prover.validation.TimelySteps.Move;
+import dev.ironwright.prover.validation.TimelySteps.Position;
 import dev.ironwright.prover.value.Translation;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,16 +55,30 @@ public final class TimelyWalks {
     /// How often a walk takes any step, instead of a tick or an overdue step.
     private static final List<Double> NOISE = List.of(0.0, 0.05, 0.2, 0.5, 0.9);
 
+    /// The last tick that a witness can reach. An instance has an action for each reading of a clock.
+    public static final int LAST_WITNESS_TICK = 1_024;
+
+    private static final int WITNESS_ATTEMPTS = 5;
+    private static final int MAX_STEPS_PER_TICK = 1_000;
+
     private final StateSampler sampler;
     private final TimelySteps steps;
+
+    private final Function<Instance, TimelySteps> stepsOf;
+    private final Instance instance;
+
+    /// The same steps with clocks that run for longer, by their last tick.
+    private final Map<Integer, TimelySteps> longerSteps = new HashMap<>();
+
     private final Random random = new Random(1);
 
     /// The shortest known execution that reaches each state, as the first steps of a walk.
-    private final Map<GlobalState, Prefix> prefixes = new LinkedHashMap<>();
+    private final Map<Moment, Prefix> prefixes = new LinkedHashMap<>();
 
     private final List<Trace> walks = new ArrayList<>();
 
-    private record Prefix(GlobalState start, List<Trace.Transition> walk, int length) {
+    private record Prefix(
+            GlobalState start, List<Trace.Transition> walk, int length, Position end) {
         Trace trace() {
             return new Trace(start, walk.subList(0, length));
         }
@@ -71,7 +92,9 @@ public final class TimelyWalks {
         sampler = new StateSampler(instance, true, 0, 0);
         var values = Values.map(assumptions, it -> valueOf(it, instance));
         var assumed = new AssumedStates(instance);
-        steps = new TimelySteps(sampler, assumed, instance.setup().fairness(), fairSteps, values);
+        steps = new TimelySteps(sampler, instance, fairSteps, values);
+        this.instance = instance;
+        stepsOf = it -> new TimelySteps(new StateSampler(it, true, 0, 0), it, fairSteps, values);
         // The sampler ignores the conditions on initial states.
         var starts =
                 Values.filter(
@@ -100,7 +123,7 @@ public final class TimelyWalks {
         return !stopsTime && ((EventuallyAlways) assumption).holds();
     }
 
-    private static Claim valueOf(ClaimType assumption, Instance instance) {
+    static Claim valueOf(ClaimType assumption, Instance instance) {
         var arguments = Collections.nCopies(assumption.components().size(), instance.bounds());
         return Records.construct(assumption.record(), arguments.toArray());
     }
@@ -114,13 +137,17 @@ public final class TimelyWalks {
         }
     }
 
+    private boolean isTrueAt(Moment moment, Supplier<Boolean> condition) {
+        return isTrue(() -> steps.evaluateAt(moment, condition));
+    }
+
     private void walk(GlobalState start, double noise) {
         var walk = new ArrayList<Trace.Transition>();
         var position = steps.start(start);
         while (walk.size() < WALK_LENGTH) {
             prefixes.merge(
-                    position.state(),
-                    new Prefix(start, walk, walk.size()),
+                    position.moment(),
+                    new Prefix(start, walk, walk.size(), position),
                     (known, found) -> found.length < known.length ? found : known);
             var allowed = steps.allowedMoves(position);
             var ticks = Values.filter(allowed, Move::isTick);
@@ -135,16 +162,95 @@ public final class TimelyWalks {
         walks.add(new Trace(start, walk));
     }
 
-    /// Returns true if some walk gives a claim work to do.
-    public boolean trigger(ClaimType claim) {
-        var states =
-                claim.is(Eventually.class) ? Values.map(walks, Trace::initial) : prefixes.keySet();
+    /// How far the walks show that a claim means something, from least to most.
+    public enum Evidence {
+        /// No walk gives the claim work to do.
+        IDLE,
+        /// The work is due only after [#LAST_WITNESS_TICK].
+        TOO_LATE,
+        /// No continuation was found in which the clocks pass the tick by which the work is due.
+        TIME_STOPS,
+        /// A walk gives the claim work to do, and all clocks then pass that tick.
+        WITNESS
+    }
+
+    /// Searches for a witness. A claim would also hold, vacuously, if time stopped before its work
+    /// is due.
+    public Evidence evidenceFor(ClaimType claim) {
+        var candidates =
+                Values.filter(
+                        List.copyOf(prefixes.values()),
+                        it -> it.length == 0 || !claim.is(Eventually.class));
+        var evidence = Evidence.IDLE;
+        int attempts = 0;
         for (var tuple : sampler.tuplesOf(claim)) {
             Translation.checkDeadline();
-            if (states.stream()
-                    .anyMatch(state -> isTrue(() -> isPending(tuple.apply(state), state)))) {
+            for (var position : Values.map(candidates, Prefix::end)) {
+                var due = dueTickAt(position, tuple);
+                if (due.isEmpty()) {
+                    continue;
+                }
+                if (due.get() >= LAST_WITNESS_TICK) {
+                    evidence = Comparators.max(evidence, Evidence.TOO_LATE);
+                } else if (clocksPass(due.get(), position)) {
+                    return Evidence.WITNESS;
+                } else if (++attempts == WITNESS_ATTEMPTS) {
+                    return Evidence.TIME_STOPS;
+                } else {
+                    evidence = Evidence.TIME_STOPS;
+                }
+            }
+        }
+        return evidence;
+    }
+
+    /// Returns empty if a tuple has no work to do. Other claims than deadlines have no due tick,
+    /// so their witness must outlast the time limits.
+    private Optional<Long> dueTickAt(Position position, Function<GlobalState, Claim> tuple) {
+        Supplier<Optional<Long>> due =
+                () -> {
+                    var claim = tuple.apply(position.state());
+                    if (!isPending(claim, position.state())) {
+                        return Optional.empty();
+                    }
+                    return Optional.of(
+                            claim instanceof Deadline it ? it.due() : steps.endOfWaitsAt(position));
+                };
+        try {
+            return CompiledCode.run("a claim", () -> steps.evaluateAt(position.moment(), due));
+        } catch (CompiledCode.FailedException _) {
+            return Optional.empty();
+        }
+    }
+
+    private TimelySteps stepsBeyond(long tick) {
+        if (tick < instance.setup().faults().clocks().orElseThrow().last()) {
+            return steps;
+        }
+        return longerSteps.computeIfAbsent(
+                IntMath.ceilingPowerOfTwo(Math.toIntExact(tick + 1)),
+                it -> stepsOf.apply(instance.withClocksTo(it)));
+    }
+
+    /// Continues an execution with as few steps as the limits allow.
+    private boolean clocksPass(long tick, Position from) {
+        var longer = stepsBeyond(tick);
+        var hosts = Values.map(from.state().hosts(), At::id);
+        var position = longer.resume(from);
+        int stepsSinceTick = 0;
+        while (stepsSinceTick < MAX_STEPS_PER_TICK) {
+            var slowest = Collections.min(hosts, Comparator.comparingInt(position::tickOf));
+            if (position.tickOf(slowest) > tick) {
                 return true;
             }
+            var hasty = longer.hastyMoves(position, slowest);
+            var moves = hasty.isEmpty() ? longer.allowedMoves(position) : hasty;
+            if (moves.isEmpty()) {
+                return false;
+            }
+            var move = sampler.choose(moves);
+            stepsSinceTick = move.isTick() ? 0 : stepsSinceTick + 1;
+            position = longer.after(position, move);
         }
         return false;
     }
@@ -175,10 +281,12 @@ public final class TimelyWalks {
         for (var reached : earliestFirst) {
             Translation.checkDeadline();
             for (var tuple : tuples) {
-                Predicate<GlobalState> violates =
-                        state -> satisfies(tuple, state, it -> !it.holds());
+                Predicate<Moment> violates = moment -> satisfies(tuple, moment, it -> !it.holds());
                 if (violates.test(reached.getKey())) {
-                    var trace = shrink(reached.getValue().trace(), it -> violates.test(it.last()));
+                    var trace =
+                            shrink(
+                                    reached.getValue().trace(),
+                                    it -> violates.test(steps.momentsOf(it).getLast()));
                     return Optional.of(
                             new Verdict.Violated(claim.name(), tuple.apply(trace.last()), trace));
                 }
@@ -213,16 +321,17 @@ public final class TimelyWalks {
 
     /// Returns the steps up to the first state in which work is late, and has been pending ever since
     /// its packets were in flight.
-    private static Optional<Trace> untilLate(Function<GlobalState, Claim> tuple, Trace walk) {
+    private Optional<Trace> untilLate(Function<GlobalState, Claim> tuple, Trace walk) {
         var packets = packetsOf(tuple.apply(walk.initial()));
-        var states = walk.states();
+        var moments = steps.momentsOf(walk);
         boolean isOwed = false;
-        for (int i = 0; i < states.size(); i++) {
-            var state = states.get(i);
+        for (int i = 0; i < moments.size(); i++) {
+            var moment = moments.get(i);
+            var state = moment.state();
             isOwed =
                     (isOwed || state.network().containsAll(packets))
-                            && isTrue(() -> ((Deadline) tuple.apply(state)).pending());
-            if (isOwed && isTrue(() -> !((Deadline) tuple.apply(state)).holds())) {
+                            && isTrueAt(moment, () -> ((Deadline) tuple.apply(state)).pending());
+            if (isOwed && isTrueAt(moment, () -> !((Deadline) tuple.apply(state)).holds())) {
                 return Optional.of(new Trace(walk.initial(), walk.transitions().subList(0, i)));
             }
         }
@@ -236,12 +345,15 @@ public final class TimelyWalks {
     }
 
     /// A timed claim ranges only over the packets that are in flight.
-    private static boolean satisfies(
-            Function<GlobalState, Claim> tuple, GlobalState state, Predicate<Timed> condition) {
-        return isTrue(() -> {
-            var claim = (Timed) tuple.apply(state);
-            return condition.test(claim) && state.network().containsAll(packetsOf(claim));
-        });
+    private boolean satisfies(
+            Function<GlobalState, Claim> tuple, Moment moment, Predicate<Timed> condition) {
+        var state = moment.state();
+        return isTrueAt(
+                moment,
+                () -> {
+                    var claim = (Timed) tuple.apply(state);
+                    return condition.test(claim) && state.network().containsAll(packetsOf(claim));
+                });
     }
 
     private Trace shrink(Trace trace, Predicate<Trace> violates) {

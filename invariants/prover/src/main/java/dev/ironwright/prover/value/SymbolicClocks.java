@@ -7,6 +7,7 @@ import dev.ironwright.prover.logic.Terms;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /// The readings of all clocks in one state, by role and index.
 public record SymbolicClocks(BiFunction<Role, Term, Term> ticks) {
@@ -39,10 +40,26 @@ public record SymbolicClocks(BiFunction<Role, Term, Term> ticks) {
     }
 
     /// An `Environment`, of which a claim may read only the clocks.
-    public record View(Layout layout, SymbolicClocks clocks) {
+    ///
+    /// @param timeliness translates `isTimely`, and is empty unless the claim has time limits
+    public record View(
+            Layout layout, SymbolicClocks clocks, Optional<Function<Value, Term>> timeliness) {
         public static final String REMEDY =
                 "A proof can read only the clocks of an Environment. Record crashes in the host's"
                         + " state, or leave this claim to a check.";
+
+        public View(Layout layout, SymbolicClocks clocks) {
+            this(layout, clocks, Optional.empty());
+        }
+
+        public Term isTimely(Value packet) {
+            return timeliness
+                    .orElseThrow(() ->
+                            new UnsupportedConstructException(
+                                    "Environment.isTimely in a claim without time limits",
+                                    "Name the Timely assumption in its @Proof(uses = …)."))
+                    .apply(packet);
+        }
 
         /// Returns a host's reading, or 0 if there is no such host.
         public Term tickOf(Value host) {

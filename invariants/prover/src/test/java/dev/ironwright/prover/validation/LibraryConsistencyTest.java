@@ -18,6 +18,7 @@ import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.internal.TimelyPackets;
 import dev.ironwright.prover.contract.ContractFormula;
 import dev.ironwright.prover.library.Library;
 import dev.ironwright.prover.logic.Aggregates;
@@ -145,7 +146,12 @@ class LibraryConsistencyTest {
                                 example.methodName(),
                                 new Value.Internal(at),
                                 Value.composite(Ghost.HostStep.class),
-                                new Value.Internal(new SymbolicClocks.View(at.layout(), clocks)),
+                                new Value.Internal(
+                                        new SymbolicClocks.View(
+                                                at.layout(),
+                                                clocks,
+                                                Optional.of(it ->
+                                                        Equality.of(it.field(0), it.field(1))))),
                                 queue));
         var value = attempt.result();
         var contract = new ContractFormula(evaluator, type);
@@ -176,7 +182,7 @@ class LibraryConsistencyTest {
                     () -> "inconsistent for " + input);
             assertTrue(calls.satisfiesFacts(facts), () -> "a fact is false for " + input);
             try {
-                var result = method.invoke(input, local, null, time, realQueue.invoke(input));
+                var result = invoke(method, input, local, null, time, realQueue.invoke(input));
                 if (isComparable(value) && !calls.interpretation().satisfies(attempt.failure())) {
                     assertResult(result, value, input, facts);
                 }
@@ -188,6 +194,13 @@ class LibraryConsistencyTest {
                         () -> "the translation misses " + e.getCause() + " for " + input);
             }
         }
+    }
+
+    /// Calls an example. As in its translation, a packet is timely if a host sends it to itself.
+    private static Object invoke(Method method, Object input, Object... arguments)
+            throws ReflectiveOperationException {
+        return TimelyPackets.with(it -> it.source().equals(it.destination()))
+                .call(() -> method.invoke(input, arguments));
     }
 
     /// Returns the symbolic counterpart of `Inputs.queue`.

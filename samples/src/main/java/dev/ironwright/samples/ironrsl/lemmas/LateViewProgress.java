@@ -1,5 +1,6 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
+import dev.ironwright.protocols.Environment;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.election;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.executed;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.hasAnswer;
@@ -21,7 +22,6 @@ import static dev.ironwright.samples.ironrsl.lemmas.OverdueProgress.isAnswered;
 import static dev.ironwright.samples.ironrsl.lemmas.TimeoutProgress.stuckView;
 import static dev.ironwright.samples.ironrsl.lemmas.TimerDeadlines.patience;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.isLate;
-import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.isLost;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.lastEarlySeqno;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.synchronyStart;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.timerStart;
@@ -95,9 +95,9 @@ interface LateViewProgress {
 
     /// The replica still needs a view change: to make a request overdue, to double its timer, or to
     /// pass the late view.
-    static boolean isStuck(At<Replica> replica, Packets<MessageReply> replies, Bounds bounds) {
+    static boolean isStuck(At<Replica> replica, Packets<MessageReply> replies, Bounds bounds, Environment time) {
         return isLive(replica)
-                && !isAnswered(replies)
+                && !isAnswered(replies, time)
                 && (!isOverdue(replica)
                         || election(replica).epochLength() < longTimer(bounds)
                         || !hasLeft(replica));
@@ -168,7 +168,7 @@ interface LateViewProgress {
             At<Replica> replica,
             Packets<MessageRequest> requests,
             Packets<MessageReply> replies,
-            Bounds bounds)
+            Environment time, Bounds bounds)
             implements Chooses<Ballot> {
         @Override
         public Ballot unknown() {
@@ -183,7 +183,7 @@ interface LateViewProgress {
         @Override
         public boolean holds() {
             return !isSentTo(replica, requests, bounds)
-                    || !isStuck(replica, replies, bounds)
+                    || !isStuck(replica, replies, bounds, time)
                     || viewOf(replica).equals(stuckView());
         }
 
@@ -195,7 +195,7 @@ interface LateViewProgress {
         @Rank
         long doublingsLeft() {
             boolean waits =
-                    isLive(replica) && isSentTo(replica, requests, bounds) && !isAnswered(replies);
+                    isLive(replica) && isSentTo(replica, requests, bounds) && !isAnswered(replies, time);
             return waits ? Math.max(0, longTimer(bounds) - election(replica).epochLength()) : 0;
         }
 
@@ -224,7 +224,7 @@ interface LateViewProgress {
             Hosts<Replica> replicas,
             Packets<MessageRequest> requests,
             Packets<MessageReply> replies,
-            Bounds bounds)
+            Environment time, Bounds bounds)
             implements Settles {
         @Override
         public boolean from() {
@@ -233,7 +233,7 @@ interface LateViewProgress {
 
         @Override
         public boolean to() {
-            return !isStuck(replica, replies, bounds);
+            return !isStuck(replica, replies, bounds, time);
         }
     }
 
@@ -244,13 +244,13 @@ interface LateViewProgress {
             Hosts<Replica> replicas,
             Packets<MessageRequest> requests,
             Packets<MessageReply> replies,
-            Bounds bounds)
+            Environment time, Bounds bounds)
             implements Settles {
         @Override
         public boolean from() {
             return isLive(replica)
                     && isSentToAll(replicas, requests, bounds)
-                    && !isAnswered(replies);
+                    && !isAnswered(replies, time);
         }
 
         @Override
@@ -286,7 +286,7 @@ interface LateViewProgress {
             Packets<Message2a> proposals,
             Packets<MessageRequest> requests,
             Packets<MessageReply> replies,
-            Bounds bounds)
+            Environment time, Bounds bounds)
             implements Chooses<Ballot> {
         @Override
         public Ballot unknown() {
@@ -304,7 +304,7 @@ interface LateViewProgress {
             boolean isSettled =
                     !isLive(leader)
                             || !isSentToAll(replicas, requests, bounds)
-                            || isAnswered(replies)
+                            || isAnswered(replies, time)
                             || areSlotsUsedUp(replicas, bounds);
             return leads(leader)
                     && isLate(view())
@@ -332,7 +332,7 @@ interface LateViewProgress {
             Hosts<Replica> replicas,
             Packets<MessageRequest> requests,
             Packets<MessageReply> replies,
-            Bounds bounds)
+            Environment time, Bounds bounds)
             implements Settles {
         @Override
         public boolean from() {
@@ -341,16 +341,16 @@ interface LateViewProgress {
 
         @Override
         public boolean to() {
-            return isAnswered(replies) || areSlotsUsedUp(replicas, bounds);
+            return isAnswered(replies, time) || areSlotsUsedUp(replicas, bounds);
         }
     }
 
-    /// The client receives a reply that is not lost.
+    /// The client receives a timely reply.
     @Proof(uses = {Synchrony.class, TakePart.class})
-    record AnswerArrives(At<Client> client, Packets<MessageReply> replies) implements Settles {
+    record AnswerArrives(At<Client> client, Packets<MessageReply> replies, Environment time) implements Settles {
         @Override
         public boolean from() {
-            return client.id().equals(theClient()) && isAnswered(replies);
+            return client.id().equals(theClient()) && isAnswered(replies, time);
         }
 
         @Override
@@ -360,7 +360,7 @@ interface LateViewProgress {
 
         @Helpful
         boolean helps(Packet<MessageReply> it) {
-            return isAnswer(it) && !isLost(it);
+            return isAnswer(it) && time.isTimely(it);
         }
     }
 

@@ -10,7 +10,6 @@ import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isRequestTo;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isSentTo;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.logStart;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.max;
-import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.isLost;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.now;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.synchronyStart;
 
@@ -51,9 +50,9 @@ import dev.ironwright.samples.ironrsl.lemmas.TimingTerms.Synchrony;
 @ProofOnly
 interface OverdueProgress {
 
-    /// A reply that is not lost is on its way to the client.
-    static boolean isAnswered(Packets<MessageReply> replies) {
-        return replies.stream().anyMatch(it -> isAnswer(it) && !isLost(it));
+    /// A reply was sent to the client since synchrony began.
+    static boolean isAnswered(Packets<MessageReply> replies, Environment time) {
+        return replies.stream().anyMatch(it -> isAnswer(it) && time.isTimely(it));
     }
 
     /// Returns false for a replica that catches up quietly, and knows of no suspicion.
@@ -102,6 +101,7 @@ interface OverdueProgress {
             At<Replica> other,
             Packets<MessageRequest> requests,
             Packets<MessageReply> replies,
+            Environment time,
             Bounds bounds)
             implements Settles {
         @Override
@@ -111,7 +111,7 @@ interface OverdueProgress {
 
         @Override
         public boolean to() {
-            return isAnswered(replies) || hasPendingRequest(other);
+            return isAnswered(replies, time) || hasPendingRequest(other);
         }
 
         @Helpful
@@ -141,7 +141,7 @@ interface OverdueProgress {
         public boolean holds() {
             return !isLive(other)
                     || !isSentTo(other, requests, bounds)
-                    || isAnswered(replies)
+                    || isAnswered(replies, time)
                     || isOverdue(other)
                     || now(other, time) >= election(other).epochEndTime();
         }
@@ -169,6 +169,7 @@ interface OverdueProgress {
             At<Replica> other,
             Packets<MessageRequest> requests,
             Packets<MessageReply> replies,
+            Environment time,
             Bounds bounds)
             implements Settles {
         @Override
@@ -178,7 +179,7 @@ interface OverdueProgress {
 
         @Override
         public boolean to() {
-            return isAnswered(replies) || isOverdue(other);
+            return isAnswered(replies, time) || isOverdue(other);
         }
 
         @Rank

@@ -12,7 +12,6 @@ import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.max;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.viewOf;
 import static dev.ironwright.samples.ironrsl.lemmas.OverdueProgress.isAnswered;
 import static dev.ironwright.samples.ironrsl.lemmas.OverdueProgress.mayTimeOut;
-import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.isLost;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.now;
 
 import dev.ironwright.protocols.At;
@@ -62,10 +61,11 @@ interface TimeoutProgress {
         return new Ballot(1, 0);
     }
 
-    static boolean spreads(Packet<Heartbeat> it, At<Replica> source, At<Replica> destination) {
+    static boolean spreads(
+            Packet<Heartbeat> it, At<Replica> source, At<Replica> destination, Environment time) {
         return goes(it, source, destination)
                 && stuckView().isAtMost(it.message().bal())
-                && !isLost(it);
+                && time.isTimely(it);
     }
 
     static boolean knowsSuspicion(At<Replica> replica, At<Replica> suspector) {
@@ -76,10 +76,11 @@ interface TimeoutProgress {
                                 .contains(suspector.id().index());
     }
 
-    static boolean isSuspicion(Packet<Heartbeat> it, At<Replica> source, At<Replica> destination) {
+    static boolean isSuspicion(
+            Packet<Heartbeat> it, At<Replica> source, At<Replica> destination, Environment time) {
         var bal = it.message().bal();
         return goes(it, source, destination)
-                && !isLost(it)
+                && time.isTimely(it)
                 && (stuckView().isBefore(bal)
                         || bal.equals(stuckView()) && it.message().suspicious());
     }
@@ -126,7 +127,11 @@ interface TimeoutProgress {
             contracts = {RequestIsAtItsTime.class, RequestsAreApart.class})
     @Helpful(MaybeSendHeartbeat.class)
     record ViewIsAnnounced(
-            At<Replica> replica, At<Replica> other, Packets<Heartbeat> heartbeats, Bounds bounds)
+            At<Replica> replica,
+            At<Replica> other,
+            Packets<Heartbeat> heartbeats,
+            Environment time,
+            Bounds bounds)
             implements Settles {
         @Override
         public boolean from() {
@@ -136,7 +141,7 @@ interface TimeoutProgress {
         @Override
         public boolean to() {
             return stuckView().isAtMost(viewOf(other))
-                    || heartbeats.stream().anyMatch(it -> spreads(it, replica, other));
+                    || heartbeats.stream().anyMatch(it -> spreads(it, replica, other, time));
         }
 
         @Rank
@@ -147,7 +152,8 @@ interface TimeoutProgress {
 
     /// Another follows it.
     @Proof(uses = {Synchrony.class, TakePart.class})
-    record ViewArrives(At<Replica> replica, At<Replica> other, Packets<Heartbeat> heartbeats)
+    record ViewArrives(
+            At<Replica> replica, At<Replica> other, Packets<Heartbeat> heartbeats, Environment time)
             implements Settles {
         @Override
         public boolean from() {
@@ -161,7 +167,7 @@ interface TimeoutProgress {
 
         @Helpful
         boolean helps(Packet<Heartbeat> it) {
-            return spreads(it, replica, other);
+            return spreads(it, replica, other, time);
         }
     }
 
@@ -197,6 +203,7 @@ interface TimeoutProgress {
             At<Replica> other,
             Packets<MessageRequest> requests,
             Packets<MessageReply> replies,
+            Environment time,
             Bounds bounds)
             implements Settles {
         @Override
@@ -209,7 +216,7 @@ interface TimeoutProgress {
 
         @Override
         public boolean to() {
-            return isAnswered(replies) || knowsSuspicion(other, other);
+            return isAnswered(replies, time) || knowsSuspicion(other, other);
         }
 
         @Rank
@@ -237,7 +244,11 @@ interface TimeoutProgress {
             contracts = {RequestIsAtItsTime.class, RequestsAreApart.class})
     @Helpful(MaybeSendHeartbeat.class)
     record SuspicionIsReported(
-            At<Replica> other, At<Replica> replica, Packets<Heartbeat> heartbeats, Bounds bounds)
+            At<Replica> other,
+            At<Replica> replica,
+            Packets<Heartbeat> heartbeats,
+            Environment time,
+            Bounds bounds)
             implements Settles {
         @Override
         public boolean from() {
@@ -246,7 +257,7 @@ interface TimeoutProgress {
 
         @Override
         public boolean to() {
-            return heartbeats.stream().anyMatch(it -> isSuspicion(it, other, replica));
+            return heartbeats.stream().anyMatch(it -> isSuspicion(it, other, replica, time));
         }
 
         @Rank
@@ -258,7 +269,7 @@ interface TimeoutProgress {
     /// It is recorded.
     @Proof(uses = {Synchrony.class, TakePart.class})
     record SuspicionIsRecorded(
-            At<Replica> other, At<Replica> replica, Packets<Heartbeat> heartbeats)
+            At<Replica> other, At<Replica> replica, Packets<Heartbeat> heartbeats, Environment time)
             implements Settles {
         @Override
         public boolean from() {
@@ -272,7 +283,7 @@ interface TimeoutProgress {
 
         @Helpful
         boolean helps(Packet<Heartbeat> it) {
-            return isSuspicion(it, other, replica);
+            return isSuspicion(it, other, replica, time);
         }
     }
 
@@ -303,6 +314,7 @@ interface TimeoutProgress {
             Hosts<Replica> replicas,
             Packets<MessageRequest> requests,
             Packets<MessageReply> replies,
+            Environment time,
             Bounds bounds)
             implements Settles {
         @Override
@@ -315,7 +327,7 @@ interface TimeoutProgress {
 
         @Override
         public boolean to() {
-            return isAnswered(replies) || knowsSuspicion(follower, follower);
+            return isAnswered(replies, time) || knowsSuspicion(follower, follower);
         }
     }
 
@@ -349,6 +361,7 @@ interface TimeoutProgress {
             Hosts<Replica> replicas,
             Packets<MessageRequest> requests,
             Packets<MessageReply> replies,
+            Environment time,
             Bounds bounds)
             implements Settles {
         @Override
@@ -360,7 +373,7 @@ interface TimeoutProgress {
 
         @Override
         public boolean to() {
-            return isAnswered(replies);
+            return isAnswered(replies, time);
         }
     }
 }

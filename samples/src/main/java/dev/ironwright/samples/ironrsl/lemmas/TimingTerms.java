@@ -20,9 +20,13 @@ import dev.ironwright.protocols.Timely;
 import dev.ironwright.samples.ironrsl.Ballot;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.Replica;
-import dev.ironwright.samples.ironrsl.RslMessage.AppStateSupply;
-import dev.ironwright.samples.ironrsl.RslMessage.Heartbeat;
-import dev.ironwright.samples.ironrsl.RslMessage.MessageReply;
+import dev.ironwright.samples.ironrsl.RslMessage.AppStateRequest;
+import dev.ironwright.samples.ironrsl.RslMessage.Message1a;
+import dev.ironwright.samples.ironrsl.RslMessage.Message1b;
+import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
+import dev.ironwright.samples.ironrsl.RslMessage.Message2b;
+import dev.ironwright.samples.ironrsl.RslMessage.MessageRequest;
+import dev.ironwright.samples.ironrsl.RslMessage.StartingPhase2;
 
 /// The terms and assumptions of the time bounds. Each bound is measured on a replica's clock,
 /// from the latest start of its view timer. None assumes a stable view.
@@ -55,32 +59,6 @@ interface TimingTerms {
         return ballot.seqno() > lastEarlySeqno();
     }
 
-    /// Returns true for a packet that is sent only before synchrony begins, and need never arrive.
-    /// [#isLate] covers the packets of Paxos, and the client keeps repeating its request.
-    static boolean isLost(Packet<?> packet) {
-        return switch (packet.message()) {
-            case Heartbeat it -> isHeartbeatLost(packet.source(), packet.destination(), it);
-            case AppStateSupply it -> isSupplyLost(packet.source(), packet.destination(), it);
-            case MessageReply it -> isReplyLost(packet.source(), packet.destination(), it);
-            default -> false;
-        };
-    }
-
-    @Opaque(arbitrary = true)
-    static boolean isHeartbeatLost(HostId source, HostId destination, Heartbeat heartbeat) {
-        return false;
-    }
-
-    @Opaque(arbitrary = true)
-    static boolean isSupplyLost(HostId source, HostId destination, AppStateSupply supply) {
-        return false;
-    }
-
-    @Opaque(arbitrary = true)
-    static boolean isReplyLost(HostId source, HostId destination, MessageReply reply) {
-        return false;
-    }
-
     @Assumed(
             "From an unknown tick on, the steps of live replicas and their packets take bounded"
                     + " time. Any earlier packet may be lost.")
@@ -100,9 +78,19 @@ interface TimingTerms {
             return synchronyStart();
         }
 
+        /// The client keeps repeating its request, and no packet of a late ballot is sent early.
         @Override
-        public boolean loses(Packet<?> packet) {
-            return isLost(packet);
+        public boolean survives(Packet<?> packet) {
+            return switch (packet.message()) {
+                case MessageRequest _ -> true;
+                case Message1a it -> isLate(it.bal());
+                case Message1b it -> isLate(it.bal());
+                case Message2a it -> isLate(it.bal());
+                case Message2b it -> isLate(it.bal());
+                case StartingPhase2 it -> isLate(it.bal());
+                case AppStateRequest it -> isLate(it.bal());
+                default -> false;
+            };
         }
 
         @Override

@@ -4,7 +4,6 @@ import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.executed;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.goes;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isLive;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.view;
-import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.isLost;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.maxDelay;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.phase1End;
 
@@ -53,11 +52,12 @@ interface TransferDeadlines {
                                         goes(it, replica, other) && it.message().equals(request)));
     }
 
-    static boolean suffices(Packet<AppStateSupply> it, At<Replica> replica, long first) {
+    static boolean suffices(
+            Packet<AppStateSupply> it, At<Replica> replica, long first, Environment time) {
         return isLive(it.source())
                 && it.destination().equals(replica.id())
                 && it.message().opn() >= first
-                && !isLost(it);
+                && time.isTimely(it);
     }
 
     /// A leader announces the same first slot to all.
@@ -149,7 +149,7 @@ interface TransferDeadlines {
                     && isLive(replica)
                     && executed(replica) < first
                     && asksAll(replica, replicas, first, stateRequests)
-                    && supplies.stream().noneMatch(it -> suffices(it, replica, first));
+                    && supplies.stream().noneMatch(it -> suffices(it, replica, first, time));
         }
 
         @Override
@@ -205,7 +205,7 @@ interface TransferDeadlines {
 
         @Helpful
         boolean helps(Packet<AppStateSupply> it) {
-            return suffices(it, replica, first);
+            return suffices(it, replica, first, time);
         }
     }
 

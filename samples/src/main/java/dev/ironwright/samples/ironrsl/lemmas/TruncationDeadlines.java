@@ -6,7 +6,6 @@ import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.goes;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isLive;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.logStart;
 import static dev.ironwright.samples.ironrsl.lemmas.SlotTerms.maxSkew;
-import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.isLost;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.maxPeriod;
 
 import dev.ironwright.protocols.At;
@@ -49,8 +48,13 @@ import dev.ironwright.samples.ironrsl.lemmas.TimingTerms.Synchrony;
 @ProofOnly
 interface TruncationDeadlines {
 
-    static boolean reports(Packet<Heartbeat> it, At<Replica> other, At<Replica> leader, long opn) {
-        return goes(it, other, leader) && it.message().opnCkpt() >= opn && !isLost(it);
+    static boolean reports(
+            Packet<Heartbeat> it,
+            At<Replica> other,
+            At<Replica> leader,
+            long opn,
+            Environment time) {
+        return goes(it, other, leader) && it.message().opnCkpt() >= opn && time.isTimely(it);
     }
 
     /// The heartbeat that reports the earlier slots is due soon.
@@ -88,7 +92,8 @@ interface TruncationDeadlines {
         public boolean holds() {
             return !(needs(opn)
                             && isLive(other)
-                            && heartbeats.stream().noneMatch(it -> reports(it, other, leader, opn)))
+                            && heartbeats.stream()
+                                    .noneMatch(it -> reports(it, other, leader, opn, time)))
                     || isDueSoonAfter(slotStart(opn) + maxSkew(), other, bounds);
         }
     }
@@ -134,7 +139,7 @@ interface TruncationDeadlines {
 
         @Helpful
         boolean helps(Packet<Heartbeat> it) {
-            return reports(it, other, leader, opn);
+            return reports(it, other, leader, opn, time);
         }
     }
 

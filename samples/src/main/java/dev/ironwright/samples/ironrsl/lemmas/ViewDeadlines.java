@@ -6,7 +6,6 @@ import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.goes;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isLive;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.view;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.viewOf;
-import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.isLost;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.isWaiting;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.maxDelay;
 import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.maxPeriod;
@@ -37,8 +36,9 @@ import dev.ironwright.samples.ironrsl.lemmas.TimingTerms.Synchrony;
 @ProofOnly
 interface ViewDeadlines {
 
-    static boolean announces(Packet<Heartbeat> it, At<Replica> source, At<Replica> target) {
-        return goes(it, source, target) && it.message().bal().equals(view()) && !isLost(it);
+    static boolean announces(
+            Packet<Heartbeat> it, At<Replica> source, At<Replica> target, Environment time) {
+        return goes(it, source, target) && it.message().bal().equals(view()) && time.isTimely(it);
     }
 
     static long spreadTime(Bounds bounds) {
@@ -75,7 +75,7 @@ interface ViewDeadlines {
         public boolean holds() {
             return !isWaiting(source, bounds)
                     || isDueSoonAfter(timerStart(source), source, bounds)
-                    || heartbeats.stream().anyMatch(it -> announces(it, source, target));
+                    || heartbeats.stream().anyMatch(it -> announces(it, source, target, time));
         }
     }
 
@@ -109,7 +109,7 @@ interface ViewDeadlines {
 
         @Helpful
         boolean helps(Packet<Heartbeat> it) {
-            return announces(it, source, target);
+            return announces(it, source, target, time);
         }
     }
 

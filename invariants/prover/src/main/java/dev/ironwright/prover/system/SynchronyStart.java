@@ -1,4 +1,4 @@
-package dev.ironwright.prover.liveness;
+package dev.ironwright.prover.system;
 
 import static dev.ironwright.prover.logic.Terms.and;
 import static dev.ironwright.prover.logic.Terms.atMost;
@@ -10,36 +10,28 @@ import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.prover.logic.Term;
 import dev.ironwright.prover.logic.Terms;
-import dev.ironwright.prover.system.SymbolicNetwork;
-import dev.ironwright.prover.system.SymbolicState;
-import dev.ironwright.prover.system.SymbolicStep;
-import dev.ironwright.prover.system.TransitionSystem;
 import dev.ironwright.prover.value.Chosen;
 import dev.ironwright.prover.value.Failures;
+import dev.ironwright.prover.value.SymbolicCollection;
 import dev.ironwright.prover.value.Value;
 
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The start of a [Timely] assumption, and the packets that are lost before it.
+/// The start of a [Timely] assumption, and the packets to which its limit applies.
 ///
-/// A method of the assumption that throws gives a proof nothing: such a packet need not arrive,
-/// but may still be sent.
+/// A method of the assumption that throws gives a proof nothing: synchrony never begins, or the
+/// packet does not survive.
 public record SynchronyStart(TransitionSystem system, ClaimType assumption) {
 
     /// Returns true for a [Timely] assumption that names its own start.
-    public static boolean isDeclaredBy(ClaimType assumption) {
-        return overrides(assumption.record(), "start");
+    public static boolean isDeclaredBy(Class<?> assumption) {
+        return overrides(assumption, "start");
     }
 
-    /// Returns true for a [Timely] assumption that names lost packets.
-    public static boolean losesPackets(ClaimType assumption) {
-        return losesPackets(assumption.record());
-    }
-
-    /// Like [#losesPackets(ClaimType)], for the assumption's record.
-    public static boolean losesPackets(Class<?> assumption) {
-        return overrides(assumption, "loses");
+    /// Returns true for a [Timely] assumption that names packets which are never lost.
+    public static boolean namesSurvivors(Class<?> assumption) {
+        return overrides(assumption, "survives");
     }
 
     private static boolean overrides(Class<?> assumption, String method) {
@@ -53,51 +45,55 @@ public record SynchronyStart(TransitionSystem system, ClaimType assumption) {
     }
 
     /// Returns the condition that `start()` throws.
-    Term fails() {
+    public Term fails() {
         return start().failure();
     }
 
     /// Returns the latest reading from which a wait counts that has begun at the given one.
-    Term notBefore(Term tick) {
-        if (!isDeclaredBy(assumption)) {
+    public Term notBefore(Term tick) {
+        if (!isDeclaredBy(assumption.record())) {
             return tick;
         }
         var start = start().result();
         return Terms.conditional(atMost(start, tick), tick, start);
     }
 
-    /// Returns false only for a packet that is not lost.
-    Term mayLose(Value packet) {
-        var loses = call("loses", Value::condition, packet);
-        return or(loses.result(), loses.failure());
-    }
-
-    /// Returns false only for a step that sends a lost packet although synchrony has begun.
-    Term allows(SymbolicState state, SymbolicStep step) {
-        if (!losesPackets(assumption) || step.host() == Value.Marker.UNDEFINED) {
+    /// Returns the condition that the limit `delay` applies to a packet, if it is in flight.
+    public Term isTimely(SymbolicState state, Value packet) {
+        if (!isDeclaredBy(assumption.record())) {
             return Terms.TRUE;
         }
-        var sent = SymbolicNetwork.sentBy(step.host(), step.move().field(1).elements());
-        var sendsLost = SymbolicNetwork.splitByMessageClass(sent).anyMatch(this::surelyLoses);
-        return not(Failures.and(sendsLost, () -> hasBegun(state, step.host())));
+        return SymbolicNetwork.splitByMessageClass(SymbolicCollection.of(packet))
+                .anyMatch(it -> {
+                    var survives = survives(it);
+                    return survives.isTrue()
+                            ? survives
+                            : or(survives, Terms.less(Terms.ZERO, state.lateCopies().of(it, this)));
+                });
     }
 
-    private Term surelyLoses(Value packet) {
-        var loses = call("loses", Value::condition, packet);
-        return and(loses.result(), not(loses.failure()));
+    private Term survives(Value packet) {
+        if (!namesSurvivors(assumption.record())) {
+            return Terms.FALSE;
+        }
+        var survives = call("survives", Value::condition, packet);
+        return and(survives.result(), not(survives.failure()));
+    }
+
+    /// Returns the condition that a clock with this reading has reached the start.
+    Term isReachedBy(Term tick) {
+        var start = start();
+        return and(not(start.failure()), atMost(start.result(), tick));
     }
 
     /// The sender is one of the hosts, but naming it saves the solver an instantiation.
-    private Term hasBegun(SymbolicState state, Value sender) {
-        var start = start();
-        Function<Value, Term> hasReached = it -> atMost(start.result(), system.tickOf(state, it));
-        return and(
-                not(start.failure()),
-                or(hasReached.apply(sender), system.layout().hosts().anyMatch(hasReached::apply)));
+    Term hasBegun(SymbolicState state, Value sender) {
+        Function<Value, Term> hasReached = it -> isReachedBy(system.tickOf(state, it));
+        return or(hasReached.apply(sender), system.layout().hosts().anyMatch(hasReached::apply));
     }
 
     private Failures.Attempt<Term> start() {
-        return isDeclaredBy(assumption)
+        return isDeclaredBy(assumption.record())
                 ? call("start", Value::term)
                 : new Failures.Attempt<>(Terms.ZERO, Terms.FALSE);
     }
