@@ -32,11 +32,13 @@ import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Compares liveness proofs with the bounded search for lassos, on random models.
+/// Compares liveness proofs with the bounded search for lassos, on random models. Also tests that
+/// no [Weakening] proves a violated claim.
 class RandomLivenessProofsTest {
     private static final int MAX_HOSTS = 3;
     private static final int MAX_STATES = 3000;
     private static final int BATCH_SIZE = 50;
+    private static final int WEAKENED_BATCH_SIZE = 12;
     private static final int MODELS_PER_CLOCK_RULE = 40;
 
     @Tag("integration")
@@ -105,6 +107,44 @@ class RandomLivenessProofsTest {
                 compare(seed -> RandomClockSource.livenessOf(rule, seed), 0, MODELS_PER_CLOCK_RULE);
         System.out.println(rule + ": " + counts);
         assertTrue(counts.containsAll(List.of("false", "proved")), counts::toString);
+    }
+
+    @Tag("extended")
+    @Test
+    void noWeakeningProvesTheViolatedClaimOfOneModel() {
+        var violated =
+                IntStream.range(0, BATCH_SIZE).filter(it -> weaken(it, 1).contains("violated"));
+        assertTrue(violated.findFirst().isPresent());
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("composedBatches")
+    void noWeakeningProvesTheViolatedClaimsOfManyModels(int batch) {
+        var counts = weaken(batch * WEAKENED_BATCH_SIZE, WEAKENED_BATCH_SIZE);
+        System.out.println("weakened batch " + batch + ": " + counts);
+        assertTrue(counts.contains("violated"), counts::toString);
+    }
+
+    /// Every other model has a stated proof, with lemmas and assumptions.
+    private static Multiset<String> weaken(int first, int count) {
+        var counts = TreeMultiset.<String>create();
+        var request = ComposedProofsTest.SOLVER_ONLY.withKeptMaximums(List.of("hosts"));
+        for (int i = first; i < first + count; i++) {
+            long seed = Seeds.of(i);
+            var source = i % 2 == 0 ? RandomLiveSource.of(seed) : RandomLiveSource.composedOf(seed);
+            if (!isViolated(TestModels.load(source), "Goal")) {
+                continue;
+            }
+            counts.add("violated");
+            for (var it : Weakening.allOf(source)) {
+                assertFalse(
+                        TestModels.prove(it.source(), request).isProved(),
+                        "seed " + seed + "\n" + it);
+                counts.add(it.weakening().name());
+            }
+        }
+        return counts;
     }
 
     /// Compares each claim whose proof, and those of its lemmas, left nothing open.
