@@ -1,6 +1,7 @@
 package dev.ironwright.samples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.equivalence.StateEquivalence;
@@ -14,9 +15,14 @@ import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.Model;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -52,6 +58,27 @@ class CopiedSamplesTest {
 
         assertEquals("copy." + sample.model().type().getSimpleName(), copy.type().getName());
         assertEquals(analyze(sample.model()), analyze(copy));
+    }
+
+    /// Nothing refers to the sample's state machine, and the copy has no `META-INF/services`.
+    @ParameterizedTest
+    @ValueSource(strings = {"dev.ironwright.samples.ironrsl", "copy"})
+    void copyOfIronRslFindsItsOwnStateMachine(String packageName, @TempDir Path folder)
+            throws IOException {
+        var original = "dev.ironwright.samples.ironrsl";
+        var sources = Path.of("src/main/java", original.split("\\."));
+        try (var files = Files.list(sources)) {
+            for (var file : files.filter(it -> it.toString().endsWith(".java")).toList()) {
+                var text = Files.readString(file).replace(original, packageName);
+                Files.writeString(folder.resolve(file.getFileName()), text);
+            }
+        }
+        var copy = Loader.load(folder.resolve("IronRsl.java").toString()).model();
+
+        var instance = copy.within(Map.of("application", "custom"), Optional.empty());
+
+        var state = new SuccessorGenerator(instance).initialStates().getFirst();
+        assertTrue(state.toString().contains("Accounts["), state::toString);
     }
 
     /// Returns what the analyses decide about the states of a random walk.

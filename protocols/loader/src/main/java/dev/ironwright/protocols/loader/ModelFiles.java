@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.loader;
 
+import java.util.regex.Pattern;
 import com.google.common.collect.Sets;
 
 import dev.ironwright.protocols.Action;
@@ -73,6 +74,9 @@ final class ModelFiles {
     private static final Set<String> MODEL_ELEMENT_SUPERTYPES =
             Sets.union(CHECKED_SUPERTYPES, leafTypeNames(Picture.class));
 
+    private static final Predicate<String> SERVICE_LOADER =
+            Pattern.compile("\\bServiceLoader\\b").asPredicate();
+
     /// The types that only the prover looks for, and to which nothing needs to refer.
     private static final Set<String> PROOF_SUPERTYPES =
             leafTypeNames(Contract.class, StepMapping.class, StepSequence.class);
@@ -104,6 +108,7 @@ final class ModelFiles {
         var candidateFiles =
                 new ArrayList<>(projectFiles.stream().filter(this::mayBelongToModel).toList());
         addRelatedFiles(candidateFiles);
+        addProviders();
         for (var file : projectFiles) {
             if (!isSelected(file)
                     && !protocolFiles.contains(file)
@@ -300,6 +305,26 @@ final class ModelFiles {
             }
             selectedFiles = SourcePathFileManager.withDependencies(files, sourceTree, libraries);
         }
+    }
+
+    /// Nothing refers to a class that the model finds with a `ServiceLoader`.
+    private void addProviders() {
+        var services =
+                selectedFiles.stream()
+                        .map(sourceTree::outlineOf)
+                        .filter(file -> file.mentionedNames().stream().anyMatch(SERVICE_LOADER))
+                        .flatMap(file -> file.topLevelNames().stream())
+                        .collect(Collectors.toSet());
+        if (services.isEmpty()) {
+            return;
+        }
+        var providers =
+                sourceTree.siblingFiles().stream()
+                        .filter(file -> !isSelected(file) && !protocolFiles.contains(file))
+                        .filter(file -> sourceTree.inheritsFromAny(file, services))
+                        .map(SourceOutline::file);
+        var files = Stream.concat(selectedFiles.stream(), providers).toList();
+        selectedFiles = SourcePathFileManager.withDependencies(files, sourceTree, libraries);
     }
 
     private boolean belongsToModel(SourceOutline file) {
