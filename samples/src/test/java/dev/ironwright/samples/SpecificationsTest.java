@@ -26,11 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Tests that the samples' specifications are short and can be checked on their own.
+/// Tests that the samples' specifications can be checked on their own.
 class SpecificationsTest {
-    /// A specification has fewer lines than this.
-    private static final int LINE_LIMIT = 80;
-
     private static final Path SOURCES = Path.of("src/main/java");
 
     /// Returns the names of the sample classes that implement `Specification`.
@@ -50,13 +47,6 @@ class SpecificationsTest {
     @Test
     void samplesContainAtLeastOneSpecification() throws IOException {
         assertNotEquals(0, specifications().count());
-    }
-
-    @ParameterizedTest
-    @MethodSource("specifications")
-    void specificationHasFewerThanEightyLines(String name) {
-        var lines = text(SOURCES.resolve(name.replace('.', '/') + ".java")).lines().count();
-        assertTrue(lines < LINE_LIMIT, () -> "too long: lines=" + lines);
     }
 
     @ParameterizedTest

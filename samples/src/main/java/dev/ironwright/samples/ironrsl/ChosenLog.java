@@ -41,6 +41,14 @@ public record ChosenLog(Application application, int rememberedClients, Set<Mess
     public RslMachine.State stateAfter(long slots) {
         return slots <= 0
                 ? RslMachine.initial(application, rememberedClients)
-                : stateAfter(slots - 1).executeBatch(batchAt(slots - 1));
+                : RequestFates.follow(
+                        stateAfter(slots - 1), replicaAfter(slots - 1), batchAt(slots - 1));
+    }
+
+    /// Returns a replica's state after the first slots.
+    public Application.State replicaAfter(long slots) {
+        return slots <= 0
+                ? application.initialize(rememberedClients)
+                : Executor.applyBatch(replicaAfter(slots - 1), batchAt(slots - 1)).state();
     }
 }

@@ -8,7 +8,7 @@ import dev.ironwright.samples.ironrsl.RslMachine.State;
 import java.util.Set;
 
 /// The specification of IronRSL: a single [RslMachine] that takes batches of requests. It executes
-/// each request, unless `rememberedClients` is positive and its session table ignores the request.
+/// each request, unless `rememberedClients` is positive and its rule for sessions lets it ignore one.
 public final class RslSpec implements Specification<RslSpec.Bounds> {
 
     /// The machine's settings, and the batches that a search tries.
@@ -30,7 +30,8 @@ public final class RslSpec implements Specification<RslSpec.Bounds> {
             implements SharedAction<State> {
         @Override
         public Outcome<State> step(State state) {
-            return isAllowed() ? to(state.executeBatch(batch)) : skip("the batch is not allowed");
+            if (!isAllowed()) return skip("the batch is not allowed");
+            return oneOf(Values.map(state.afterBatch(batch), it -> to(it)));
         }
 
         /// A batch has a limited size. A request has the command that its client issues under that

@@ -1,8 +1,9 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
 import static dev.ironwright.protocols.SessionTable.FIRST_EVICTABLE;
+import static dev.ironwright.samples.ironrsl.RequestFates.isIgnored;
+import static dev.ironwright.samples.ironrsl.RequestFates.isRepeated;
 import static dev.ironwright.samples.ironrsl.RslMachine.isExpiryError;
-import static dev.ironwright.samples.ironrsl.RslMachine.isIgnored;
 import static dev.ironwright.samples.ironrsl.lemmas.SingleMachine.appOf;
 import static dev.ironwright.samples.ironrsl.lemmas.SingleMachine.storedIn;
 import static dev.ironwright.samples.ironrsl.lemmas.TableTerms.capacityOf;
@@ -149,6 +150,7 @@ interface AnswerLemmas {
                     && capacityOf(state) > 0
                     && (isFor(reply, request)
                                     && reply.seqno() >= FIRST_EVICTABLE
+                                    && !isRepeated(state, request.client(), request.seqno())
                                     && isExpiryError(reply.seqno(), reply.reply())
                             || state.newestReply(request.client()).stream()
                                     .filter(it ->

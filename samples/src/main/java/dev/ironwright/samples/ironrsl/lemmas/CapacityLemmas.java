@@ -1,7 +1,7 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
 import static dev.ironwright.protocols.SessionTable.FIRST_EVICTABLE;
-import static dev.ironwright.samples.ironrsl.RslMachine.isIgnored;
+import static dev.ironwright.samples.ironrsl.RequestFates.isIgnored;
 import static dev.ironwright.samples.ironrsl.lemmas.TableTerms.capacityOf;
 import static dev.ironwright.samples.ironrsl.lemmas.TableTerms.firstClients;
 import static dev.ironwright.samples.ironrsl.lemmas.TableTerms.hasFewClients;

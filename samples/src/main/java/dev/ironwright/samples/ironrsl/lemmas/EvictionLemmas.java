@@ -3,8 +3,8 @@ package dev.ironwright.samples.ironrsl.lemmas;
 import static dev.ironwright.protocols.SessionTable.FIRST_DISCARDABLE;
 import static dev.ironwright.protocols.SessionTable.FIRST_EVICTABLE;
 import static dev.ironwright.samples.ironrsl.RslMachine.isExpiryError;
+import static dev.ironwright.samples.ironrsl.RslMachine.isLong;
 import static dev.ironwright.samples.ironrsl.lemmas.TableTerms.covers;
-import static dev.ironwright.samples.ironrsl.lemmas.TableTerms.isKept;
 import static dev.ironwright.samples.ironrsl.lemmas.TableTerms.isTable;
 import static dev.ironwright.samples.ironrsl.lemmas.TableTerms.keepsAll;
 import static dev.ironwright.samples.ironrsl.lemmas.TableTerms.succeeds;
@@ -86,7 +86,10 @@ interface EvictionLemmas {
 
         @Override
         public boolean holds() {
-            return isKept(reply, reply.discarded()) && reply.discarded().isDiscarded();
+            var placeholder = reply.discarded();
+            return placeholder.client().equals(reply.client())
+                    && placeholder.seqno() == reply.seqno()
+                    && placeholder.isDiscarded();
         }
 
         @Override
@@ -120,8 +123,10 @@ interface EvictionLemmas {
         boolean invariant(List<HostId> clients) {
             var old = table(state).replies();
             return clients.stream()
-                    .allMatch(
-                            it -> old.containsKey(it) && old.get(it).seqno() >= FIRST_DISCARDABLE);
+                    .allMatch(it ->
+                            old.containsKey(it)
+                                    && old.get(it).seqno() >= FIRST_DISCARDABLE
+                                    && isLong(old.get(it).reply()));
         }
 
         boolean invariant(Map<HostId, Reply> next) {

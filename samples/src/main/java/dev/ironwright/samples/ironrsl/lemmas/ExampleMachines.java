@@ -52,16 +52,9 @@ interface ExampleMachines {
 
     /// Pairs each step with the specification's state before it.
     static <C> List<C> withSpecState(BiFunction<RslMachine.State, Step, C> contract) {
-        return steps().map(it -> contract.apply(specStateBefore(it), it)).toList();
-    }
-
-    private static RslMachine.State specStateBefore(Step step) {
-        var machine = step.machine();
-        var state = RslMachine.initial(machine.application(), machine.rememberedClients());
-        for (long position = 0; position < step.position(); position++) {
-            state = state.take(machine.requestAt(position));
-        }
-        return state;
+        return steps().map(
+                        it -> contract.apply(SpecContracts.specAt(it.machine(), it.position()), it))
+                .toList();
     }
 
     /// Returns logs that have a second quorum for some slots, and a vote after a gap.

@@ -1,6 +1,6 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
-import dev.ironwright.protocols.Environment;
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.areAllowed;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.election;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.executed;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.hasAnswer;
@@ -29,6 +29,7 @@ import static dev.ironwright.samples.ironrsl.lemmas.TimingTerms.timerStart;
 import dev.ironwright.protocols.Assumed;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Chooses;
+import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.EventuallyAlways;
 import dev.ironwright.protocols.Helpful;
 import dev.ironwright.protocols.Hosts;
@@ -46,8 +47,10 @@ import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.Replica;
 import dev.ironwright.samples.ironrsl.RslMessage.Heartbeat;
 import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
+import dev.ironwright.samples.ironrsl.RslMessage.Message2b;
 import dev.ironwright.samples.ironrsl.RslMessage.MessageReply;
 import dev.ironwright.samples.ironrsl.RslMessage.MessageRequest;
+import dev.ironwright.samples.ironrsl.RslRefinement.ReplySentIsAllowed;
 import dev.ironwright.samples.ironrsl.lemmas.IronRslLemmas.ProposedSlotPrecedesNextSlot;
 import dev.ironwright.samples.ironrsl.lemmas.IronRslLemmas.ProposerOwnsItsBallot;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessAssumptions.LiveQuorum;
@@ -95,7 +98,8 @@ interface LateViewProgress {
 
     /// The replica still needs a view change: to make a request overdue, to double its timer, or to
     /// pass the late view.
-    static boolean isStuck(At<Replica> replica, Packets<MessageReply> replies, Bounds bounds, Environment time) {
+    static boolean isStuck(
+            At<Replica> replica, Packets<MessageReply> replies, Bounds bounds, Environment time) {
         return isLive(replica)
                 && !isAnswered(replies, time)
                 && (!isOverdue(replica)
@@ -168,7 +172,8 @@ interface LateViewProgress {
             At<Replica> replica,
             Packets<MessageRequest> requests,
             Packets<MessageReply> replies,
-            Environment time, Bounds bounds)
+            Environment time,
+            Bounds bounds)
             implements Chooses<Ballot> {
         @Override
         public Ballot unknown() {
@@ -195,7 +200,9 @@ interface LateViewProgress {
         @Rank
         long doublingsLeft() {
             boolean waits =
-                    isLive(replica) && isSentTo(replica, requests, bounds) && !isAnswered(replies, time);
+                    isLive(replica)
+                            && isSentTo(replica, requests, bounds)
+                            && !isAnswered(replies, time);
             return waits ? Math.max(0, longTimer(bounds) - election(replica).epochLength()) : 0;
         }
 
@@ -224,7 +231,8 @@ interface LateViewProgress {
             Hosts<Replica> replicas,
             Packets<MessageRequest> requests,
             Packets<MessageReply> replies,
-            Environment time, Bounds bounds)
+            Environment time,
+            Bounds bounds)
             implements Settles {
         @Override
         public boolean from() {
@@ -244,7 +252,8 @@ interface LateViewProgress {
             Hosts<Replica> replicas,
             Packets<MessageRequest> requests,
             Packets<MessageReply> replies,
-            Environment time, Bounds bounds)
+            Environment time,
+            Bounds bounds)
             implements Settles {
         @Override
         public boolean from() {
@@ -286,7 +295,8 @@ interface LateViewProgress {
             Packets<Message2a> proposals,
             Packets<MessageRequest> requests,
             Packets<MessageReply> replies,
-            Environment time, Bounds bounds)
+            Environment time,
+            Bounds bounds)
             implements Chooses<Ballot> {
         @Override
         public Ballot unknown() {
@@ -332,7 +342,8 @@ interface LateViewProgress {
             Hosts<Replica> replicas,
             Packets<MessageRequest> requests,
             Packets<MessageReply> replies,
-            Environment time, Bounds bounds)
+            Environment time,
+            Bounds bounds)
             implements Settles {
         @Override
         public boolean from() {
@@ -347,7 +358,8 @@ interface LateViewProgress {
 
     /// The client receives a timely reply.
     @Proof(uses = {Synchrony.class, TakePart.class})
-    record AnswerArrives(At<Client> client, Packets<MessageReply> replies, Environment time) implements Settles {
+    record AnswerArrives(At<Client> client, Packets<MessageReply> replies, Environment time)
+            implements Settles {
         @Override
         public boolean from() {
             return client.id().equals(theClient()) && isAnswered(replies, time);
@@ -364,13 +376,18 @@ interface LateViewProgress {
         }
     }
 
-    /// A client that keeps sending a request to every live replica gets a reply to it, or to a later
+    /// A client that keeps sending a request to every live replica gets an allowed reply to it, or to a later
     /// one, unless the slot numbers run out. No view is assumed to be stable, and any packet may be
     /// lost before synchrony begins. This is a theorem of the variant `unsaturated`, so it covers
     /// the sample only until a time, a timeout, a view number or the number of pending requests
     /// saturates at `maxIntegerVal`.
     @Proof(
-            uses = {LiveQuorum.class, ReplyIsSent.class, AnswerArrives.class},
+            uses = {
+                LiveQuorum.class,
+                ReplyIsSent.class,
+                AnswerArrives.class,
+                ReplySentIsAllowed.class
+            },
             set = {"scheduler=free", "fair=true"},
             witness =
                     LivenessTerms.TIMELY_VIEW
@@ -380,6 +397,8 @@ interface LateViewProgress {
             At<Client> client,
             Hosts<Replica> replicas,
             Packets<MessageRequest> requests,
+            Packets<MessageReply> replies,
+            Packets<Message2b> votes,
             Bounds bounds)
             implements LeadsTo {
         @Override
@@ -389,7 +408,8 @@ interface LateViewProgress {
 
         @Override
         public boolean to() {
-            return hasAnswer(client) || areSlotsUsedUp(replicas, bounds);
+            return hasAnswer(client) && areAllowed(replies, requests, votes, bounds)
+                    || areSlotsUsedUp(replicas, bounds);
         }
     }
 }

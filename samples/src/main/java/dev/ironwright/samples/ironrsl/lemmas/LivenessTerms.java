@@ -19,6 +19,7 @@ import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
 import dev.ironwright.samples.ironrsl.RslMessage.Message2b;
 import dev.ironwright.samples.ironrsl.RslMessage.MessageReply;
 import dev.ironwright.samples.ironrsl.RslMessage.MessageRequest;
+import dev.ironwright.samples.ironrsl.RslRefinement;
 
 import java.util.List;
 
@@ -218,6 +219,19 @@ interface LivenessTerms {
 
     static boolean isReplied(Packets<MessageReply> replies) {
         return replies.stream().anyMatch(it -> isAnswer(it));
+    }
+
+    /// An expiry error counts as an answer only if the specification allows it.
+    static boolean areAllowed(
+            Packets<MessageReply> replies,
+            Packets<MessageRequest> requests,
+            Packets<Message2b> votes,
+            Bounds bounds) {
+        var log = RslRefinement.chosenLog(votes, bounds);
+        var machine = log.stateAfter(log.length());
+        return replies.stream()
+                .allMatch(
+                        it -> new RslRefinement.ReplySentIsAllowed(it, machine, requests).holds());
     }
 
     static boolean hasAnswer(At<Client> client) {

@@ -1,5 +1,6 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
+import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.areAllowed;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.executed;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.hasAnswer;
 import static dev.ironwright.samples.ironrsl.lemmas.LivenessTerms.isLive;
@@ -23,8 +24,10 @@ import dev.ironwright.samples.ironrsl.Client;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.Replica;
 import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
+import dev.ironwright.samples.ironrsl.RslMessage.Message2b;
 import dev.ironwright.samples.ironrsl.RslMessage.MessageReply;
 import dev.ironwright.samples.ironrsl.RslMessage.MessageRequest;
+import dev.ironwright.samples.ironrsl.RslRefinement.ReplySentIsAllowed;
 import dev.ironwright.samples.ironrsl.lemmas.IronRslLemmas.ProposedSlotPrecedesNextSlot;
 import dev.ironwright.samples.ironrsl.lemmas.LivenessAssumptions.StableView;
 import dev.ironwright.samples.ironrsl.lemmas.Phase1Progress.LeaderStarts;
@@ -81,7 +84,7 @@ interface LivenessTheorems {
     }
 
     /// A client that sends a request to the leader of the stable view receives a reply to it, or to a later one,
-    /// unless the slot numbers run out.
+    /// unless the slot numbers run out. The specification allows that reply.
     @Proof(
             uses = {
                 LeaderStarts.class,
@@ -89,12 +92,18 @@ interface LivenessTheorems {
                 QueueEmpties.class,
                 ProposalIsReplied.class,
                 ReplyArrives.class,
-                LogsAreBounded.class
+                LogsAreBounded.class,
+                ReplySentIsAllowed.class
             },
             set = {"scheduler=free", "fair=true"},
             witness = LivenessTerms.STABLE_VIEW)
     record ClientGetsReply(
-            At<Client> client, At<Replica> leader, Packets<MessageRequest> requests, Bounds bounds)
+            At<Client> client,
+            At<Replica> leader,
+            Packets<MessageRequest> requests,
+            Packets<MessageReply> replies,
+            Packets<Message2b> votes,
+            Bounds bounds)
             implements LeadsTo {
         @Override
         public boolean from() {
@@ -105,7 +114,8 @@ interface LivenessTheorems {
 
         @Override
         public boolean to() {
-            return hasAnswer(client) || !isUsable(nextSlot(leader), bounds);
+            return hasAnswer(client) && areAllowed(replies, requests, votes, bounds)
+                    || !isUsable(nextSlot(leader), bounds);
         }
     }
 }

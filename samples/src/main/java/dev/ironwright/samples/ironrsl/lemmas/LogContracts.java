@@ -38,7 +38,7 @@ interface LogContracts {
     }
 
     /// A log leads from the initial state to the first slot without a vote.
-    @Proof(hides = {"initial", "executeBatch", "batchAt"})
+    @Proof(hides = {"initial", "follow", "applyBatch", "initialize", "batchAt"})
     record LogEndsAtAGap(ChosenLog log) implements Contract {
         @Override
         public boolean holds() {
@@ -89,37 +89,19 @@ interface LogContracts {
         }
     }
 
-    /// A slot is one step of the specification.
-    @Proof(hides = {"initial", "executeBatch", "batchAt", "length"})
-    record SlotIsOneStep(ChosenLog log, long slot, long next) implements Contract {
-        @Override
-        public boolean requires() {
-            return 0 <= slot && slot < log.length() && next == slot + 1;
-        }
-
-        @Override
-        public boolean holds() {
-            return log.stateAfter(next)
-                    .equals(log.stateAfter(slot).executeBatch(log.batchAt(slot)));
-        }
-
-        @Override
-        public List<?> trigger() {
-            return List.of(log.stateAfter(slot), log.stateAfter(next));
-        }
-
-        static List<?> examples() {
-            return ExampleMachines.chosenLogs().stream()
-                    .map(it -> new SlotIsOneStep(it, 0, 1))
-                    .toList();
-        }
-    }
-
     /// Further votes that agree with a log change none of its states.
     @Proof(
             byInduction = true,
             contracts = {LogEndsAtAGap.class, SlotHasItsVote.class},
-            hides = {"initial", "executeBatch", "batchAt", "length", "isChosen"})
+            hides = {
+                "initial",
+                "follow",
+                "applyBatch",
+                "initialize",
+                "batchAt",
+                "length",
+                "isChosen"
+            })
     record LogOnlyGrows(ChosenLog log, ChosenLog later, long slots) implements Contract {
         @Override
         public boolean requires() {
@@ -133,7 +115,9 @@ interface LogContracts {
 
         @Override
         public boolean holds() {
-            return slots <= later.length() && later.stateAfter(slots).equals(log.stateAfter(slots));
+            return slots <= later.length()
+                    && later.stateAfter(slots).equals(log.stateAfter(slots))
+                    && later.replicaAfter(slots).equals(log.replicaAfter(slots));
         }
 
         @Override

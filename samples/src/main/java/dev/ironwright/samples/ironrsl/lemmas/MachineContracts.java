@@ -14,6 +14,7 @@ import dev.ironwright.samples.ironrsl.Application;
 import dev.ironwright.samples.ironrsl.Executor;
 import dev.ironwright.samples.ironrsl.Reply;
 import dev.ironwright.samples.ironrsl.Request;
+import dev.ironwright.samples.ironrsl.RslMachine.Fate;
 import dev.ironwright.samples.ironrsl.lemmas.AnswerLemmas.AnswerExecutes;
 import dev.ironwright.samples.ironrsl.lemmas.AnswerLemmas.AnswerIgnores;
 import dev.ironwright.samples.ironrsl.lemmas.AnswerLemmas.AnswerIgnoresMore;
@@ -169,6 +170,7 @@ interface MachineContracts {
                 "appOf",
                 "storedIn",
                 "isIgnored",
+                "isRepeated",
                 "requestAt",
                 "length"
             })
@@ -182,11 +184,12 @@ interface MachineContracts {
             if (step.executes()) return isForRequest && reply.reply().equals(step.answer());
             boolean isRejection =
                     isForRequest
-                            && reply.seqno() >= SessionTable.FIRST_EVICTABLE
+                            && step.fate() == Fate.REJECTED
                             && isExpiryError(reply.seqno(), reply.reply());
             var state = machine.stateAt(position);
             boolean isFromTable =
                     state.newestReply(step.request().client()).stream()
+                            .filter(it -> it.seqno() >= step.request().seqno())
                             .anyMatch(it ->
                                     reply.equals(it)
                                             || reply.equals(
@@ -218,6 +221,8 @@ interface MachineContracts {
             return reply.client().equals(retry.client())
                     && reply.seqno() == retry.seqno()
                     && (isExpiryError(reply.seqno(), reply.reply())
+                                    && (retry.seqno() != stored.seqno()
+                                            || reply.reply().equals(stored.reply()))
                             || retry.seqno() == stored.seqno()
                                     && step.onlyReads(retry.request())
                                     && reply.reply().equals(step.answerTo(retry.request())));
@@ -301,10 +306,7 @@ interface MachineContracts {
 
         private boolean wasStored(Reply reply) {
             return machine.storedAt(position - 1).stream()
-                    .anyMatch(old ->
-                            old.client().equals(reply.client())
-                                    && old.seqno() == reply.seqno()
-                                    && (reply.isDiscarded() || reply.equals(old)));
+                    .anyMatch(old -> TableTerms.isKept(old, reply));
         }
 
         @Override

@@ -21,6 +21,7 @@ import dev.ironwright.samples.ironrsl.RslMessage.AppStateSupply;
 import dev.ironwright.samples.ironrsl.RslMessage.Message2b;
 import dev.ironwright.samples.ironrsl.RslMessage.MessageReply;
 import dev.ironwright.samples.ironrsl.RslMessage.MessageRequest;
+import dev.ironwright.samples.ironrsl.lemmas.LivenessContracts.CachedReplyIsRecent;
 import dev.ironwright.samples.ironrsl.lemmas.MachineContracts.BatchIsExecutedInOrder;
 import dev.ironwright.samples.ironrsl.lemmas.MachineContracts.DiscardedReplyIsAnError;
 import dev.ironwright.samples.ironrsl.lemmas.MachineContracts.IgnoredRequestsOnlyGrow;
@@ -201,8 +202,8 @@ interface ReplyLemmas {
     // 3. What clients see.
 
     /// Every reply is the answer that a single machine gave to that request of that client, in a slot
-    /// that the sender has completed. A client with an evictable session may instead get an expiry
-    /// error, or for a read, the machine's answer in a later state.
+    /// that the sender has completed. It may instead be an expiry error that a step of the machine
+    /// allows, or for a read, the machine's answer in a later state.
     @Proof(
             uses = {
                 DecisionIsInTheLog.class,
@@ -216,6 +217,7 @@ interface ReplyLemmas {
                 BatchIsExecutedInOrder.class,
                 RequestKeepsItsParts.class,
                 CachedReplyIsTheClients.class,
+                CachedReplyIsRecent.class,
                 NewestReplyIsStored.class,
                 RetryGetsStoredReply.class,
                 DiscardedReplyIsAnError.class

@@ -1,7 +1,9 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
+import static dev.ironwright.samples.ironrsl.RequestFates.isIgnored;
+import static dev.ironwright.samples.ironrsl.RequestFates.isRepeated;
 import static dev.ironwright.samples.ironrsl.RslMachine.isExpiryError;
-import static dev.ironwright.samples.ironrsl.RslMachine.isIgnored;
+import static dev.ironwright.samples.ironrsl.RslMachine.isLong;
 
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Opaque;
@@ -18,6 +20,7 @@ import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.Reply;
 import dev.ironwright.samples.ironrsl.Request;
 import dev.ironwright.samples.ironrsl.RequestBatch;
+import dev.ironwright.samples.ironrsl.RslMachine.Fate;
 import dev.ironwright.samples.ironrsl.RslMessage.Message2b;
 
 import java.util.ArrayList;
@@ -101,6 +104,15 @@ public interface SingleMachine {
         boolean ignores(long position, HostId client, long seqno) {
             return isIgnored(stateAt(position), client, seqno);
         }
+
+        /// Returns true if a table has the reply to a request with at least this number.
+        boolean repeats(long position, HostId client, long seqno) {
+            return isRepeated(stateAt(position), client, seqno);
+        }
+
+        Fate fateAt(long position) {
+            return new Step(this, position).fate();
+        }
     }
 
     /// Returns the application's own state, without the tables around it.
@@ -141,6 +153,13 @@ public interface SingleMachine {
             return !machine.ignores(position, request().client(), request().seqno());
         }
 
+        Fate fate() {
+            if (executes()) return Fate.EXECUTED;
+            return machine.repeats(position, request().client(), request().seqno())
+                    ? Fate.REPEATED
+                    : Fate.REJECTED;
+        }
+
         /// Returns the application's answer to a text, in its state before this step.
         String answerTo(String text) {
             return machine.appAt(position).handle(text).reply();
@@ -168,24 +187,29 @@ public interface SingleMachine {
                     && followsExecutionOf(client, seqno);
         }
 
-        /// Returns true if this step accounts for a reply: as its answer, or as the error that only a
-        /// client with an evictable session can get.
+        /// Returns true if this step accounts for a reply: as its answer, or as an expiry error.
         boolean explains(HostId client, long seqno, String text) {
             boolean isAnswer =
                     isFor(client, seqno)
                             && text.equals(answer())
                             && (executes() || mayRepeat(client, seqno, request().request()));
-            return isAnswer
-                    || isExpiryError(seqno, text)
-                            && request().client().equals(client)
-                            && request().seqno() >= SessionTable.FIRST_EVICTABLE;
+            return isAnswer || isExpiryError(seqno, text) && letsExpire(client, seqno);
+        }
+
+        private boolean letsExpire(HostId client, long seqno) {
+            if (!executes()) return fate() == Fate.REJECTED && isFor(client, seqno);
+            long own = request().seqno();
+            return request().client().equals(client)
+                    && own >= SessionTable.FIRST_DISCARDABLE
+                    && (own > seqno || own == seqno && isLong(answer()));
         }
 
         /// Returns true if this step executes a request, and a table may keep this reply for it.
         boolean computes(Reply stored) {
             return isFor(stored.client(), stored.seqno())
                     && executes()
-                    && (stored.isDiscarded() || stored.reply().equals(answer()));
+                    && (stored.reply().equals(answer())
+                            || stored.isDiscarded() && isLong(answer()));
         }
     }
 

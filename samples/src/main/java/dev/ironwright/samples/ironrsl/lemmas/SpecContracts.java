@@ -8,10 +8,13 @@ import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Opaque;
 import dev.ironwright.protocols.Proof;
 import dev.ironwright.protocols.ProofOnly;
+import dev.ironwright.samples.ironrsl.Application;
 import dev.ironwright.samples.ironrsl.ChosenLog;
 import dev.ironwright.samples.ironrsl.Parameters;
 import dev.ironwright.samples.ironrsl.Request;
+import dev.ironwright.samples.ironrsl.RequestFates;
 import dev.ironwright.samples.ironrsl.RslMachine;
+import dev.ironwright.samples.ironrsl.RslMachine.Fate;
 import dev.ironwright.samples.ironrsl.RslMachine.State;
 import dev.ironwright.samples.ironrsl.RslSpec;
 import dev.ironwright.samples.ironrsl.lemmas.LogContracts.LogEndsAtAGap;
@@ -35,8 +38,17 @@ interface SpecContracts {
     @Opaque
     static boolean mirrors(State state, Machine machine, long end) {
         return state.app().equals(machine.appAt(end))
-                && state.sessions().equals(machine.stateAt(end))
+                && state.capacity() == machine.rememberedClients()
                 && hasSteps(state, machine, end);
+    }
+
+    /// Returns the specification's state after the requests before a position.
+    @Opaque
+    static State specAt(Machine machine, long end) {
+        return end <= 0
+                ? RslMachine.initial(machine.application(), machine.rememberedClients())
+                : specAt(machine, end - 1)
+                        .take(machine.requestAt(end - 1), machine.fateAt(end - 1));
     }
 
     static boolean hasSteps(State state, Machine machine, long end) {
@@ -49,6 +61,7 @@ interface SpecContracts {
     private static RslMachine.Step specStepOf(Step step) {
         return new RslMachine.Step(
                 step.request(),
+                step.fate(),
                 step.executes() ? Optional.of(step.answer()) : Optional.empty(),
                 step.machine().appAt(step.position() + 1));
     }
@@ -134,7 +147,7 @@ interface SpecContracts {
     // 2. The specification mirrors that machine, by induction on requests and slots.
 
     /// Both start alike.
-    @Proof(hides = {"answer", "requestAt", "length", "handle", "isIgnored"})
+    @Proof(hides = {"answer", "requestAt", "length", "handle", "isIgnored", "isRepeated"})
     record InitialStateMirrors(Machine machine) implements Contract {
         @Override
         public boolean requires() {
@@ -158,84 +171,206 @@ interface SpecContracts {
     /// Both take a request alike.
     @Proof(
             contracts = OnlyExecutionChangesTheApp.class,
-            hides = {"answer", "handle", "isIgnored", "appAt", "requestAt", "length", "initialize"})
-    record RequestIsMirrored(State state, Machine machine, long position, Request request)
+            hides = {"answer", "handle", "ignores", "repeats", "appAt", "requestAt", "length"})
+    record RequestIsMirrored(
+            State state, Machine machine, long position, Request request, Fate fate)
             implements Contract {
         @Override
         public boolean requires() {
             return mirrors(state, machine, position)
                     && position < machine.length()
-                    && request.equals(machine.requestAt(position));
+                    && request.equals(machine.requestAt(position))
+                    && fate == machine.fateAt(position);
         }
 
         @Override
         public boolean holds() {
-            return mirrors(state.take(request), machine, position + 1);
+            return mirrors(state.take(request, fate), machine, position + 1);
         }
 
         @Override
         public List<?> trigger() {
-            return List.of(mirrors(state, machine, position), state.take(request));
+            return List.of(mirrors(state, machine, position), state.take(request, fate));
         }
 
         static List<?> examples() {
             return ExampleMachines.withSpecState((state, it) ->
-                    new RequestIsMirrored(state, it.machine(), it.position(), it.request()));
+                    new RequestIsMirrored(
+                            state, it.machine(), it.position(), it.request(), it.fate()));
         }
     }
 
-    /// Both take a batch alike.
+    /// Both take all requests alike.
     @Proof(
-            contracts = {
-                SlotFitsItsBatch.class,
-                RequestIsMirrored.class,
-                MachineLemmas.RequestIsInItsSlot.class,
-                SlotsAreInOrder.class
-            },
-            hides = {"mirrors", "take", "startOf", "batchAt"})
-    record BatchIsMirrored(State state, Machine single, long slot) implements Contract {
+            byInduction = true,
+            contracts = {InitialStateMirrors.class, RequestIsMirrored.class},
+            hides = {"mirrors", "initial", "take", "requestAt", "fateAt", "length"})
+    record SpecMirrors(Machine machine, long end) implements Contract {
         @Override
         public boolean requires() {
-            return mirrors(state, single, single.startOf(slot));
+            return machine.rememberedClients() >= 0 && 0 <= end && end <= machine.length();
         }
 
         @Override
         public boolean holds() {
-            return mirrors(
-                    state.executeBatch(single.batchAt(slot)), single, single.startOf(slot + 1));
-        }
-
-        boolean invariant(State machine, List<Request> visited) {
-            return mirrors(machine, single, single.startOf(slot) + visited.size());
+            return mirrors(specAt(machine, end), machine, end);
         }
 
         @Override
         public List<?> trigger() {
-            return List.of(mirrors(state, single, single.startOf(slot)));
+            return List.of(specAt(machine, end));
+        }
+    }
+
+    /// The refinement mapping gives a request the fate that it has in the machine.
+    @Proof(
+            hides = {
+                "initial",
+                "take",
+                "answer",
+                "requestAt",
+                "length",
+                "isIgnored",
+                "isRepeated",
+                "initialize"
+            })
+    record SpecTakesRequest(Machine machine, long position) implements Contract {
+        @Override
+        public boolean requires() {
+            return 0 <= position && position < machine.length();
+        }
+
+        @Override
+        public boolean holds() {
+            var request = machine.requestAt(position);
+            var replica = machine.stateAt(position);
+            var fate = machine.fateAt(position);
+            return RequestFates.fateOf(replica, request) == fate
+                    && specAt(machine, position + 1)
+                            .equals(specAt(machine, position).take(request, fate))
+                    && machine.stateAt(position + 1).equals(replica.answer(request).state());
+        }
+
+        @Override
+        public List<?> trigger() {
+            return List.of(specAt(machine, position), machine.requestAt(position));
+        }
+    }
+
+    /// It follows the machine through a batch.
+    @Proof(
+            contracts = {
+                SlotFitsItsBatch.class,
+                SpecTakesRequest.class,
+                MachineLemmas.RequestIsInItsSlot.class,
+                SlotsAreInOrder.class
+            },
+            hides = {
+                "specAt",
+                "take",
+                "fateOf",
+                "fateAt",
+                "answer",
+                "stateAt",
+                "requestAt",
+                "startOf",
+                "batchAt",
+                "length"
+            })
+    record BatchIsFollowed(Machine single, long slot) implements Contract {
+        @Override
+        public boolean holds() {
+            long start = single.startOf(slot);
+            return RequestFates.follow(
+                            specAt(single, start), single.stateAt(start), single.batchAt(slot))
+                    .equals(specAt(single, single.startOf(slot + 1)));
+        }
+
+        boolean invariant(State machine, Application.State replica, List<Request> visited) {
+            long end = single.startOf(slot) + visited.size();
+            return machine.equals(specAt(single, end))
+                    && replica.equals(single.stateAt(end))
+                    && (visited.isEmpty() || visited.getLast().equals(single.requestAt(end - 1)));
+        }
+
+        @Override
+        public List<?> trigger() {
+            return List.of(single.batchAt(slot));
         }
 
         static List<?> examples() {
             return ExampleMachines.chosenLogs().stream()
-                    .map(it -> new BatchIsMirrored(it.stateAfter(1), machineOf(it), 1))
+                    .map(it -> new BatchIsFollowed(machineOf(it), 1))
                     .toList();
         }
     }
 
-    /// Both take a log alike.
+    /// It follows the machine through a log.
     @Proof(
             byInduction = true,
             contracts = {
                 MachineFitsItsLog.class,
                 MachineHasTheBatches.class,
                 MachineContracts.MachineStartsEmpty.class,
-                InitialStateMirrors.class,
-                BatchIsMirrored.class
+                MachineContracts.BatchIsExecutedInOrder.class,
+                BatchIsFollowed.class
+            },
+            hides = {
+                "machineOf",
+                "initial",
+                "initialize",
+                "follow",
+                "applyBatch",
+                "take",
+                "fateAt",
+                "requestAt",
+                "replyAt",
+                "stateAt",
+                "storedAt",
+                "startOf",
+                "batchAt",
+                "length"
+            })
+    record LogIsFollowed(ChosenLog log, long slots) implements Contract {
+        @Override
+        public boolean requires() {
+            return log.rememberedClients() >= 0 && 0 <= slots && slots <= log.length();
+        }
+
+        @Override
+        public boolean holds() {
+            var machine = machineOf(log);
+            long end = machine.startOf(slots);
+            return (slots == 0 || machine.batchAt(slots - 1).equals(log.batchAt(slots - 1)))
+                    && log.replicaAfter(slots).equals(machine.stateAt(end))
+                    && log.stateAfter(slots).equals(specAt(machine, end));
+        }
+
+        @Override
+        public List<?> trigger() {
+            return List.of(log.stateAfter(slots));
+        }
+
+        static List<?> examples() {
+            return ExampleMachines.chosenLogs();
+        }
+    }
+
+    /// So both take a log alike.
+    @Proof(
+            contracts = {
+                MachineFitsItsLog.class,
+                SlotsAreInOrder.class,
+                LogIsFollowed.class,
+                SpecMirrors.class
             },
             hides = {
                 "mirrors",
                 "machineOf",
-                "initial",
-                "executeBatch",
+                "stateAfter",
+                "replicaAfter",
+                "specAt",
+                "stateAt",
                 "startOf",
                 "batchAt",
                 "length"
@@ -264,7 +399,7 @@ interface SpecContracts {
     // 3. So it has the machine's requests, and allows the machine's replies.
 
     /// The specification records the machine's steps.
-    @Proof(hides = {"handle", "ignores", "appAt", "stateAt", "requestAt"})
+    @Proof(hides = {"handle", "ignores", "repeats", "appAt", "stateAt", "requestAt"})
     record MirrorHasTheSteps(State state, Machine machine, long end) implements Contract {
         @Override
         public boolean holds() {
@@ -277,8 +412,22 @@ interface SpecContracts {
         }
     }
 
+    /// It has the machine's capacity.
+    @Proof(hides = {"handle", "ignores", "repeats", "appAt", "stateAt", "requestAt"})
+    record MirrorHasTheCapacity(State state, Machine machine, long end) implements Contract {
+        @Override
+        public boolean holds() {
+            return !mirrors(state, machine, end) || state.capacity() == machine.rememberedClients();
+        }
+
+        @Override
+        public List<?> trigger() {
+            return List.of(mirrors(state, machine, end));
+        }
+    }
+
     /// It allows a read that the machine may repeat.
-    @Proof(hides = {"handle", "isRead", "ignores", "appAt", "stateAt", "requestAt"})
+    @Proof(hides = {"handle", "isRead", "ignores", "repeats", "appAt", "stateAt", "requestAt"})
     record MirrorAllowsRead(
             State state,
             Machine machine,
@@ -337,6 +486,7 @@ interface SpecContracts {
                 "handle",
                 "isRead",
                 "ignores",
+                "repeats",
                 "appAt",
                 "stateAt",
                 "requestAt",
@@ -379,10 +529,10 @@ interface SpecContracts {
         }
 
         static List<?> examples() {
-            return ExampleMachines.withSpecState((state, it) -> {
+            return ExampleMachines.withSpecState((_, it) -> {
                 var reply = it.machine().replyAt(it.position());
                 return new MirrorAllowsReply(
-                        state.take(it.request()),
+                        specAt(it.machine(), it.position() + 1),
                         it.machine(),
                         it.position() + 1,
                         it.position(),

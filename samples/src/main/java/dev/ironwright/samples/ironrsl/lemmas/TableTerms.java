@@ -1,6 +1,7 @@
 package dev.ironwright.samples.ironrsl.lemmas;
 
 import static dev.ironwright.protocols.SessionTable.FIRST_EVICTABLE;
+import static dev.ironwright.samples.ironrsl.RslMachine.isLong;
 
 import static java.util.Objects.requireNonNull;
 
@@ -52,11 +53,11 @@ interface TableTerms {
         return reply.client().equals(request.client()) && reply.seqno() == request.seqno();
     }
 
-    /// Whether a stored reply is unchanged, or was replaced with its placeholder.
+    /// Whether a stored reply is unchanged, or was long and was replaced with its placeholder.
     static boolean isKept(Reply old, Reply now) {
         return old.client().equals(now.client())
                 && old.seqno() == now.seqno()
-                && (now.isDiscarded() || now.equals(old));
+                && (now.equals(old) || now.isDiscarded() && isLong(old.reply()));
     }
 
     /// Whether a session table treats a request as a retry, or rejects it.
