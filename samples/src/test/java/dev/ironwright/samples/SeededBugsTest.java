@@ -93,6 +93,7 @@ abstract class SeededBugsTest {
             raft:counts-old-entries
             raft:figure-8
             raft:ignores-the-log
+            raft:keeps-one-entry
             raft:loses-its-log
             raft:replaces-own-entry
             raft:skips-the-check
