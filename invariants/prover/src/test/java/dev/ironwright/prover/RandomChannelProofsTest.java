@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /// Compares proofs over ordered channels with the checker. Faults and other orders of sending occur
@@ -29,6 +30,26 @@ import java.util.stream.IntStream;
 class RandomChannelProofsTest {
     private static final int BATCH_SIZE = 6;
     private static final int MAX_STATES = 4_000;
+
+    private static final ProofRequest REQUEST =
+            ProofRequest.DEFAULT.withProperties(List.of("Trivial")).withCounterexampleSearch(false);
+
+    /// Each network of a chain allows all executions of the previous one.
+    private static final List<List<String>> CHAINS =
+            List.of(
+                    List.of(
+                            "CONNECTIONS).faults(new Faults().resets(1))",
+                            "CONNECTIONS).faults(new Faults().resets(1).crashes(Sink.class, 1, it"
+                                    + " -> it))",
+                            "CONNECTIONS).faults(new"
+                                + " Faults().resets(2).partitions(1).crashes(Sink.class, 1, it ->"
+                                + " it).crashes(Source.class, 1, it -> it))"),
+                    List.of(
+                            "ORDERED)",
+                            "ORDERED).faults(new Faults().drops(1))",
+                            "ORDERED_LOSSY)",
+                            "ORDERED_LOSSY).faults(new Faults().duplicates(1).crashes(Sink.class,"
+                                    + " 1, it -> it))"));
 
     private static final String MODEL =
             """
@@ -141,17 +162,52 @@ class RandomChannelProofsTest {
                 counts::toString);
     }
 
+    @Tag("extended")
+    @Test
+    void faultsNeverMakeAViolatedLemmaProvable() {
+        assertMonotonic(0, CHAINS.getFirst().subList(0, 2));
+    }
+
+    static IntStream seeds() {
+        return Seeds.share(0, 6);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void faultsNeverMakeAViolatedLemmaOfManyModelsProvable(int seed) {
+        CHAINS.forEach(chain -> assertMonotonic(seed, chain));
+    }
+
+    private static void assertMonotonic(int seed, List<String> networks) {
+        var source = RandomClockSource.fill(MODEL, Seeds.of(seed));
+        var violated = new TreeSet<String>();
+        for (var network : networks) {
+            var variant =
+                    source.replaceFirst("\\.over\\(.*", ".over(Network." + network + ".mayStop();");
+            var context = "seed " + Seeds.of(seed) + "\n" + variant;
+            var model = TestModels.load(variant);
+            if (!violated.isEmpty()) {
+                var proved = Prover.prove(model, REQUEST, new Control(), _ -> {}).provedClaims();
+                assertTrue(proved.contains("Trivial"), context);
+                violated.forEach(it -> assertFalse(proved.contains(it), it + ", " + context));
+            }
+            for (var claim : model.model().claims()) {
+                if (isViolated(model, claim)) {
+                    violated.add(claim.name());
+                }
+            }
+            assertFalse(violated.isEmpty() && network.equals(networks.getLast()), context);
+        }
+    }
+
     private static Multiset<String> compare(int first, int count) {
         var counts = TreeMultiset.<String>create();
         for (int i = first; i < first + count; i++) {
             var source = RandomClockSource.fill(MODEL, Seeds.of(i));
             var context = "seed " + Seeds.of(i) + "\n" + source;
             var model = TestModels.load(source);
-            var request =
-                    ProofRequest.DEFAULT
-                            .withProperties(List.of("Trivial"))
-                            .withCounterexampleSearch(false);
-            var report = Prover.prove(model, request, new Control(), _ -> {});
+            var report = Prover.prove(model, REQUEST, new Control(), _ -> {});
             assertTrue(report.isProved(), report.outcome() + context);
             for (var claim : model.model().claims()) {
                 var reason = report.omittedClaims().getOrDefault(claim.name(), "");
