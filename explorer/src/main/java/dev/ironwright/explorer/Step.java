@@ -20,6 +20,7 @@ public sealed interface Step {
     default boolean isFault() {
         return switch (this) {
             case Drop _, Duplicate _, Crash _, Partition _, Reset _ -> true;
+            case Close close -> close.isFirst();
             case Taken _, Shared _, Restart _, Heal _, Tick _ -> false;
         };
     }
@@ -53,6 +54,7 @@ public sealed interface Step {
                 case Partition(var groups) -> "a partition: " + Partition.describe(groups);
                 case Heal _ -> "the partition heals";
                 case Reset(var one, var other) -> Reset.describe(one, other);
+                case Close(var host, var peer, var _) -> Close.describe(host, peer);
                 case Tick(var host) -> "the clock of " + host + " ticks";
             };
         }
@@ -122,6 +124,18 @@ public sealed interface Step {
         /// Describes a reset, given the hosts or their names.
         public static String describe(Object one, Object other) {
             return "the connection between %s and %s is reset".formatted(one, other);
+        }
+    }
+
+    /// One half of a [Reset]: a host closes its end of a connection, which resets only the queue
+    /// to its peer. The peer must then close the other end, before it learns of the reset.
+    ///
+    /// @param isFirst whether this half starts the reset, and therefore uses the budget
+    record Close(HostId host, HostId peer, boolean isFirst) implements Environmental {
+
+        /// Describes the step, given the hosts or their names.
+        public static String describe(Object host, Object peer) {
+            return "%s closes its connection to %s".formatted(host, peer);
         }
     }
 

@@ -1,22 +1,29 @@
 package dev.ironwright.invariants;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.checkpoint.SearchIdentity;
 import dev.ironwright.explorer.reference.Orbits;
 import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.invariants.fixtures.UpdateStream;
 import dev.ironwright.invariants.liveness.LivenessChecker;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioReplayer;
+import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.Faults;
+import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Local;
+import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
@@ -30,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -98,6 +106,96 @@ class ConnectionsTest {
     }
 
     @Test
+    void hostLearnsOfAResetOnlyAfterItHasClosedItsOwnEnd() {
+        assertReplays(
+                "resets=1",
+                """
+                close: backup0 -> primary0
+                check: not enabled close: backup0 -> primary0
+                check: not enabled primary0: Resend because a ConnectionReset is in flight, but the host must first close its end of the connection
+                primary0: Write
+                close: primary0 -> backup0
+                check: not enabled close: backup0 -> primary0
+                lose: primary0 -> backup0 Update[number=1]
+                primary0: Resend
+                backup0: Notice
+                """);
+    }
+
+    /// The first host sends to the second, directly and through the third. The latter gets a reply.
+    static final class Triangle implements Protocol<Triangle.NoBounds> {
+        record NoBounds() {}
+
+        /// @param early whether the direct packet arrived before a reset of its connection
+        record Corner(boolean sent, boolean wasReset, Optional<Boolean> early) {}
+
+        record Direct() implements Message {}
+
+        record Relayed() implements Message {}
+
+        @Override
+        public Setup setup(NoBounds bounds) {
+            return new Setup()
+                    .hosts(Corner.class, 3, _ -> Outcome.to(new Corner(false, false, Optional.empty())))
+                    .over(Network.CONNECTIONS)
+                    .faults(new Faults().resets(1))
+                    .mayStop();
+        }
+
+        record Start() implements HostAction<Corner> {
+            @Override
+            public Outcome<Corner> step(Corner self, Local at) {
+                if (at.index() != 0 || self.sent) return skip("does not start");
+                return to(new Corner(true, self.wasReset, self.early))
+                        .send(at.role().get(1), new Direct())
+                        .send(at.role().get(2), new Relayed());
+            }
+        }
+
+        record Relay() implements Receive<Corner, Relayed> {
+            @Override
+            public Outcome<Corner> step(Corner self, Packet<Relayed> in, Local at) {
+                return at.index() == 2
+                        ? to(self).send(at.role().get(1), new Relayed())
+                        : to(self).send(at.role().get(0), new Direct());
+            }
+        }
+
+        record Take() implements Receive<Corner, Direct> {
+            @Override
+            public Outcome<Corner> step(Corner self, Packet<Direct> in, Local at) {
+                return to(new Corner(self.sent, self.wasReset, Optional.of(!self.wasReset)));
+            }
+        }
+
+        record Notice() implements Receive<Corner, ConnectionReset> {
+            @Override
+            public Outcome<Corner> step(Corner self, Packet<ConnectionReset> in, Local at) {
+                return in.source().index() == 2
+                        ? stay()
+                        : to(new Corner(self.sent, true, self.early));
+            }
+        }
+
+        /// This holds if both ends close at once, because the reply is then the later packet.
+        record EndsCloseTogether(At<Corner> first, At<Corner> second) implements Invariant {
+            @Override
+            public boolean holds() {
+                return !(first.id().index() == 0
+                        && first.state().early.orElse(false)
+                        && !second.state().early.orElse(true));
+            }
+        }
+    }
+
+    @Test
+    void thirdHostRevealsThatTheEndsCloseAtDifferentTimes() {
+        var instance = Model.of(Triangle.class).within(new Triangle.NoBounds());
+
+        assertEquals("violated", Agreement.on(instance, PLAN).verdict());
+    }
+
+    @Test
     void crashedHostLosesItsIncomingPacketsAndBlocksNoSender() {
         assertReplays(
                 "backupCrashes=1 capacity=1",
@@ -161,6 +259,22 @@ class ConnectionsTest {
     void faultOfAnotherNetworkIsRejected(String settings, String message) {
         var thrown = assertThrows(MistakeException.class, () -> UpdateStream.with(settings));
         assertTrue(thrown.mistake().what().contains(message), thrown::toString);
+    }
+
+    @Test
+    void checkpointWithoutTheHalvesOfAResetIsNotResumed() {
+        var current = SearchIdentity.describeSearch(UpdateStream.with("resets=1"), PLAN);
+        var released = new LinkedHashMap<>(current);
+        released.remove("closes");
+
+        var thrown =
+                assertThrows(
+                        CheckpointException.class,
+                        () -> SearchIdentity.codeMayHaveChanged(released, current));
+        assertTrue(thrown.isOfEarlierChecker());
+        assertFalse(
+                SearchIdentity.describeSearch(UpdateStream.with("backupCrashes=1"), PLAN)
+                        .containsKey("closes"));
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.ironwright.protocols;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Maps;
 
 import dev.ironwright.protocols.internal.TimelyPackets;
 
@@ -23,20 +24,39 @@ public record Environment(
     /// The number of faults of each kind that may still occur.
     ///
     /// @param crashes the remaining crashes, by role name
+    /// @param closes for each host and peer, the resets that the peer has begun by closing its end.
+    ///   The host must still close its own end that often, which needs no budget.
     public record Budget(
             Map<String, Integer> crashes,
             int drops,
             int duplicates,
             int partitions,
-            @Added int resets) {
+            @Added int resets,
+            @Added Map<HostId, Map<HostId, Integer>> closes) {
 
         public Budget {
             crashes = ImmutableMap.copyOf(crashes);
+            closes = ImmutableMap.copyOf(Maps.transformValues(closes, ImmutableMap::copyOf));
+        }
+
+        /// Creates a budget in which no connection is half closed.
+        public Budget(
+                Map<String, Integer> crashes,
+                int drops,
+                int duplicates,
+                int partitions,
+                int resets) {
+            this(crashes, drops, duplicates, partitions, resets, Map.of());
         }
 
         /// Creates a budget without resets.
         public Budget(Map<String, Integer> crashes, int drops, int duplicates, int partitions) {
             this(crashes, drops, duplicates, partitions, 0);
+        }
+
+        /// Returns true if `peer` has closed their connection, and `host` has not yet done so.
+        public boolean mustClose(HostId host, HostId peer) {
+            return closes.getOrDefault(host, Map.of()).containsKey(peer);
         }
     }
 

@@ -47,7 +47,7 @@ class LanguageGuideTest {
                     Ballot,     voters=4, UNORDERED_DUPLICATING, holds,    99
                     Backups,    backups=2, UNORDERED_DUPLICATING, holds,   91
                     Counting,   workers=2, UNORDERED_DUPLICATING, holds,   16
-                    Updates,    careful=true,  CONNECTIONS,      holds,    59
+                    Updates,    careful=true,  CONNECTIONS,      holds,    80
                     Updates,    careful=false, CONNECTIONS,      violated, 6
                     Shop,       stock=2,  UNORDERED,             holds,    15
                     LostUpdate, ,         UNORDERED_DUPLICATING, violated, 5

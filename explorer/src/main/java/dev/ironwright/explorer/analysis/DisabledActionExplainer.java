@@ -207,6 +207,9 @@ public final class DisabledActionExplainer {
         if (channelsWithPacket.isEmpty()) {
             return "there is no %s to receive";
         }
+        if (channelsWithPacket.stream().anyMatch(channel -> awaitsClose(state, channel))) {
+            return "a %s is in flight, but the host must first close its end of the connection";
+        }
         return channelsWithPacket.stream().noneMatch(channel -> isChannelConnected(state, channel))
                 ? "a %s is in flight, but a partition blocks it"
                 : "a %s is in flight, but another packet is ahead of it";
@@ -215,6 +218,11 @@ public final class DisabledActionExplainer {
     private boolean isChannelConnected(int[] state, Channel channel) {
         return environmentConditions(state).stream()
                 .allMatch(conditions -> conditions.connects(channel.from(), channel.to()));
+    }
+
+    private boolean awaitsClose(int[] state, Channel channel) {
+        return environmentConditions(state).stream()
+                .anyMatch(conditions -> channel.awaitsClose(state[channel.slot()], conditions));
     }
 
     private Stream<Channel> incomingChannels(int hostIndex) {
@@ -226,7 +234,8 @@ public final class DisabledActionExplainer {
     private Stream<Packet<?>> deliverablePackets(int[] state, int hostIndex) {
         boolean isNetworkOrdered = transitionTables.instance().setup().network().ordered();
         return incomingChannels(hostIndex)
-                .filter(channel -> isChannelConnected(state, channel))
+                .filter(channel ->
+                        isChannelConnected(state, channel) && !awaitsClose(state, channel))
                 .map(channel -> channel.packets(state[channel.slot()]))
                 .flatMap(channelPackets ->
                         isNetworkOrdered

@@ -27,6 +27,10 @@ public final class SearchIdentity {
     private static final String CODE_DIGEST_KEY = "code";
     private static final String ACTIONS_KEY = "actions";
     private static final String CLAIMS_KEY = "claims";
+
+    /// Is present since 0.6.0, in which the ends of a connection close separately.
+    private static final String CLOSES_KEY = "closes";
+
     private static final Set<String> IDENTIFYING_KEYS = Set.of("model", "network", "hosts");
 
     /// The lists to which a model may add. A recheck decides whether that changes the results.
@@ -43,6 +47,9 @@ public final class SearchIdentity {
                 .values(instance.bounds())
                 .forEach((name, value) -> properties.put("bound " + name, String.valueOf(value)));
         properties.put("network", instance.setup().network().label());
+        if (instance.setup().faults().resets() > 0) {
+            properties.put(CLOSES_KEY, "separate");
+        }
         properties.put("hosts", instance.hosts().toString());
         properties.put(
                 ACTIONS_KEY,
@@ -99,6 +106,10 @@ public final class SearchIdentity {
         }
         if (!differences.isEmpty()) {
             throw CheckpointException.modelChanged(String.join("; ", differences));
+        }
+        if (currentProperties.containsKey(CLOSES_KEY) && !savedProperties.containsKey(CLOSES_KEY)) {
+            throw CheckpointException.checkerChanged(
+                    "its search did not close the two ends of a connection separately");
         }
         return !savedProperties.containsKey(CODE_DIGEST_KEY)
                 || Stream.of(CODE_DIGEST_KEY, ACTIONS_KEY, CLAIMS_KEY)

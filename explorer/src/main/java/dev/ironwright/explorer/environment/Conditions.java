@@ -16,9 +16,11 @@ public final class Conditions {
     private final int[] clockTicksByHost;
     private final boolean @Nullable [][] hostReceivesFrom;
     private final boolean[] hostMayCrash;
+    private final boolean hasHalfClosedConnection;
 
     Conditions(Environment environment, List<HostId> hosts) {
         this.environment = environment;
+        hasHalfClosedConnection = !environment.left().closes().isEmpty();
         hostIsUp = new boolean[hosts.size()];
         clockTicksByHost = new int[hosts.size()];
         hostReceivesFrom =
@@ -65,6 +67,16 @@ public final class Conditions {
     /// Returns true unless a partition blocks packets from one host to the other.
     public boolean connects(int senderIndex, int receiverIndex) {
         return hostReceivesFrom == null || hostReceivesFrom[receiverIndex][senderIndex];
+    }
+
+    /// Returns true if some connection is closed at only one end.
+    public boolean hasHalfClosedConnection() {
+        return hasHalfClosedConnection;
+    }
+
+    /// Returns true if the sender has closed its connection, and the receiver has not.
+    public boolean mustClose(HostId receiver, HostId sender) {
+        return environment.left().mustClose(receiver, sender);
     }
 
     /// Returns true if the host is running and its role's crash budget is not exhausted.

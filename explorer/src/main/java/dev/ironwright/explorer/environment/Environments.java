@@ -139,9 +139,7 @@ public final class Environments {
                     .forEach(partitionGroups ->
                             successors.add(partitionTransition(environment, partitionGroups)));
         }
-        if (environment.left().resets() > 0) {
-            successors.addAll(resetTransitions(environment));
-        }
+        successors.addAll(ConnectionResets.after(environment, instance.hosts()));
         faults.clocks()
                 .ifPresent(clocks -> successors.addAll(tickTransitions(environment, clocks)));
         return successors;
@@ -156,32 +154,12 @@ public final class Environments {
                         remainingBudget.drops(),
                         remainingBudget.duplicates(),
                         remainingBudget.partitions() - 1,
-                        remainingBudget.resets());
+                        remainingBudget.resets(),
+                        remainingBudget.closes());
         return new Next(
                 new Step.Partition(partitionGroups),
                 new Environment(
                         reducedBudget, environment.down(), partitionGroups, environment.clocks()));
-    }
-
-    private List<Next> resetTransitions(Environment environment) {
-        var left = environment.left();
-        var next =
-                withBudget(
-                        environment,
-                        new Budget(
-                                left.crashes(),
-                                left.drops(),
-                                left.duplicates(),
-                                left.partitions(),
-                                left.resets() - 1));
-        var runningHosts = instance.hosts().stream().filter(environment::isUp).toList();
-        var successors = new ArrayList<Next>();
-        for (int i = 0; i < runningHosts.size(); i++) {
-            for (var other : runningHosts.subList(i + 1, runningHosts.size())) {
-                successors.add(new Next(new Step.Reset(runningHosts.get(i), other), next));
-            }
-        }
-        return successors;
     }
 
     private List<Next> tickTransitions(Environment environment, Faults.Clocks clocks) {
@@ -225,7 +203,8 @@ public final class Environments {
                         remainingBudget.drops(),
                         remainingBudget.duplicates(),
                         remainingBudget.partitions(),
-                        remainingBudget.resets());
+                        remainingBudget.resets(),
+                        ConnectionResets.closesAfterCrash(remainingBudget, host));
         var crashedHosts =
                 ImmutableSet.<HostId>builder().addAll(environment.down()).add(host).build();
         return new Environment(
@@ -242,7 +221,8 @@ public final class Environments {
                         remainingBudget.drops() - 1,
                         remainingBudget.duplicates(),
                         remainingBudget.partitions(),
-                        remainingBudget.resets()));
+                        remainingBudget.resets(),
+                        remainingBudget.closes()));
     }
 
     /// Returns the environment after a packet is duplicated.
@@ -255,10 +235,11 @@ public final class Environments {
                         remainingBudget.drops(),
                         remainingBudget.duplicates() - 1,
                         remainingBudget.partitions(),
-                        remainingBudget.resets()));
+                        remainingBudget.resets(),
+                        remainingBudget.closes()));
     }
 
-    private static Environment withBudget(Environment environment, Budget remainingBudget) {
+    static Environment withBudget(Environment environment, Budget remainingBudget) {
         return new Environment(
                 remainingBudget, environment.down(), environment.groups(), environment.clocks());
     }

@@ -2,6 +2,7 @@ package dev.ironwright.explorer.rows;
 
 import com.google.common.primitives.ImmutableIntArray;
 
+import dev.ironwright.explorer.environment.Conditions;
 import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.ids.AppendOnlyArray;
 import dev.ironwright.explorer.ids.Interner;
@@ -195,6 +196,14 @@ public final class Channel {
     /// Returns true if some packet of a content [precedes a marker][#precedesMarker].
     public boolean hasPacketBeforeMarker(int contentId) {
         return markerId >= 0 && content(contentId).lastIndexOf(markerId) > 0;
+    }
+
+    /// Returns true if the head of a content is its last marker, and the receiver's end is still
+    /// open. Closing that end can lose the receiver's packets, so it must learn of the reset later.
+    public boolean awaitsClose(int contentId, Conditions conditions) {
+        return conditions.hasHalfClosedConnection()
+                && conditions.mustClose(destination, source)
+                && content(contentId).lastIndexOf(markerId) == 0;
     }
 
     /// Returns the message ids of a content.

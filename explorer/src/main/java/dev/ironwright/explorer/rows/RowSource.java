@@ -81,8 +81,8 @@ public final class RowSource {
         return new RowSource(this, actingHostIndex, partnerHostIndex, partnerHostIndex, stepInput);
     }
 
-    /// Returns a source that has no row while a crash, a partition or the clock prevents the
-    /// step.
+    /// Returns a source that has no row while a crash, a partition, a half-closed connection or
+    /// the clock prevents the step.
     ///
     /// @param requiredTick the required clock value, or `Ticks.ANY`
     public RowSource within(Environments environments, int environmentSlot, int requiredTick) {
@@ -92,6 +92,7 @@ public final class RowSource {
         var extendedSlots = Arrays.copyOf(inputSlots, inputSlots.length + 1);
         extendedSlots[inputSlots.length] = environmentSlot;
         int sourceHostIndex = senderIndex < 0 ? actingHostIndex : senderIndex;
+        var channel = stepInput instanceof StepInput.PacketDelivery it ? it.channel() : null;
         return new RowSource(
                 this,
                 extendedSlots,
@@ -99,6 +100,9 @@ public final class RowSource {
                     var environmentConditions = environments.at(state[environmentSlot]);
                     return environmentConditions.acts(actingHostIndex, requiredTick)
                             && environmentConditions.connects(sourceHostIndex, actingHostIndex)
+                            && (channel == null
+                                    || !channel.awaitsClose(
+                                            state[channel.slot()], environmentConditions))
                             && (partnerIndex < 0
                                     || environmentConditions.isUp(partnerIndex)
                                             && environmentConditions.connects(

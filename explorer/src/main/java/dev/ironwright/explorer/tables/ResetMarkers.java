@@ -26,6 +26,7 @@ record ResetMarkers(Tables tables) {
             // A peer must learn of a loss after it, and packets are lost until the restart.
             case Step.Restart(var host) -> send(host, tables.instance().hosts(), false);
             case Step.Reset(var one, var other) -> send(one, List.of(other), true);
+            case Step.Close(var host, var peer, var _) -> send(host, List.of(peer), false);
             case Step.Drop _, Step.Duplicate _, Step.Partition _, Step.Heal _, Step.Tick _ ->
                     ImmutableIntArray.of();
         };

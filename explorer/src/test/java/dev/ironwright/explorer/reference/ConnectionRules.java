@@ -69,6 +69,7 @@ record ConnectionRules(Instance instance) {
             case Step.Crash(var host) -> ends.contains(host);
             case Step.Restart(var host) -> ends.getFirst().equals(host);
             case Step.Reset(var one, var other) -> ends.contains(one) && ends.contains(other);
+            case Step.Close(var host, var peer, var _) -> ends.equals(List.of(host, peer));
             default -> false;
         };
     }
@@ -90,6 +91,13 @@ record ConnectionRules(Instance instance) {
             }
         }
         return kept;
+    }
+
+    /// Returns whether a packet at the head of its queue is the last marker for an open end.
+    static boolean awaitsClose(State state, Packet<?> packet) {
+        return state.environment().left().mustClose(packet.destination(), packet.source())
+                && isMarker(packet)
+                && state.wire().packets().stream().filter(packet::equals).count() == 1;
     }
 
     static boolean isMarker(Packet<?> packet) {

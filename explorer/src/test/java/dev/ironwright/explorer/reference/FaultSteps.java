@@ -18,6 +18,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.ToIntBiFunction;
 
 /// The reference semantics of faults and clocks within their budgets. Drops on lossy networks
 /// are handled separately.
@@ -48,7 +50,14 @@ record FaultSteps(Instance instance) {
                 var down = new HashSet<>(environment.down());
                 down.add(host);
                 var before = crashes.state().cast(state.host(i));
-                var remaining = with(environment.left(), budget, 0, 0, 0);
+                var remaining =
+                        withCloses(
+                                with(environment.left(), budget, 0, 0, 0),
+                                0,
+                                (one, other) ->
+                                        List.of(one, other).contains(host)
+                                                ? 0
+                                                : owed(environment.left(), one, other));
                 var next =
                         new Environment(
                                 remaining, down, environment.groups(), environment.clocks());
@@ -67,7 +76,8 @@ record FaultSteps(Instance instance) {
                 left.drops() - drops,
                 left.duplicates() - duplicates,
                 left.partitions() - partitions,
-                left.resets());
+                left.resets(),
+                left.closes());
     }
 
     private static Budget reduced(Budget left, int drops, int duplicates, int partitions) {
@@ -114,20 +124,59 @@ record FaultSteps(Instance instance) {
     private void resets(State state, List<Next> all) {
         var environment = state.environment();
         var left = environment.left();
-        var remaining = new Budget(left.crashes(), 0, 0, left.partitions(), left.resets() - 1);
-        for (var one : instance.hosts()) {
-            for (var other : instance.hosts()) {
-                if (left.resets() > 0
-                        && one.compareTo(other) < 0
-                        && environment.isUp(one)
-                        && environment.isUp(other)) {
-                    all.add(
-                            new Next(
-                                    new Step.Reset(one, other),
-                                    state.with(left(environment, remaining))));
+        for (var host : instance.hosts()) {
+            for (var peer : instance.hosts()) {
+                if (host.equals(peer) || !environment.isUp(host) || !environment.isUp(peer)) {
+                    continue;
+                }
+                BiConsumer<Step, Budget> add =
+                        (step, budget) ->
+                                all.add(new Next(step, state.with(left(environment, budget))));
+                if (left.resets() > 0 && host.compareTo(peer) < 0) {
+                    add.accept(new Step.Reset(host, peer), withOwed(left, 1, List.of(), 0));
+                }
+                if (owed(left, host, peer) > 0) {
+                    add.accept(
+                            new Step.Close(host, peer, false),
+                            withOwed(left, 0, List.of(host, peer), -1));
+                } else if (left.resets() > 0) {
+                    add.accept(
+                            new Step.Close(host, peer, true),
+                            withOwed(left, 1, List.of(peer, host), 1));
                 }
             }
         }
+    }
+
+    private static int owed(Budget left, HostId host, HostId peer) {
+        return left.closes().getOrDefault(host, Map.of()).getOrDefault(peer, 0);
+    }
+
+    private Budget withOwed(Budget left, int resets, List<HostId> ends, int change) {
+        return withCloses(
+                left,
+                resets,
+                (one, other) ->
+                        owed(left, one, other) + (ends.equals(List.of(one, other)) ? change : 0));
+    }
+
+    private Budget withCloses(Budget left, int resets, ToIntBiFunction<HostId, HostId> owed) {
+        var closes = new HashMap<HostId, Map<HostId, Integer>>();
+        for (var host : instance.hosts()) {
+            for (var peer : instance.hosts()) {
+                int count = owed.applyAsInt(host, peer);
+                if (count > 0) {
+                    closes.computeIfAbsent(host, _ -> new HashMap<>()).put(peer, count);
+                }
+            }
+        }
+        return new Budget(
+                left.crashes(),
+                left.drops(),
+                left.duplicates(),
+                left.partitions(),
+                left.resets() - resets,
+                closes);
     }
 
     private static boolean connected(Wire.Loss loss, Environment environment) {

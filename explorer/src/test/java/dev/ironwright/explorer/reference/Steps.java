@@ -79,6 +79,7 @@ public final class Steps {
             return !(step instanceof Step.Environmental)
                     || step instanceof Step.Restart
                     || step instanceof Step.Heal
+                    || step instanceof Step.Close close && !close.isFirst()
                     || step instanceof Step.Tick;
         }
 
@@ -313,6 +314,7 @@ public final class Steps {
         for (var packet : state.wire().deliverable()) {
             if (packet.destination().equals(instance.hosts().get(host))
                     && state.environment().connects(packet.source(), packet.destination())
+                    && !ConnectionRules.awaitsClose(state, packet)
                     && message.isInstance(packet.message())) {
                 all.addAll(successors(action, state, host, packet));
             }

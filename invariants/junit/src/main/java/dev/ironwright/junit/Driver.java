@@ -38,7 +38,7 @@ public interface Driver {
     }
 
     /// Applies a step that no host takes: a [Step.Environmental] (crash, restart, drop,
-    /// duplicate, partition, heal, reset or clock tick) or a [Step.Shared]. Network faults need no
+    /// duplicate, partition, heal, reset, close or clock tick) or a [Step.Shared]. Network faults need no
     /// work if packets arrive only through [#deliver], which also delivers each `ConnectionReset`.
     default void inject(Step step) throws Exception {
         throw new UnsupportedOperationException(

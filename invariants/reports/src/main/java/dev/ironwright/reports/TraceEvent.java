@@ -67,6 +67,9 @@ public sealed interface TraceEvent {
                 case "reset" ->
                         Step.Reset.describe(
                                 ValueText.format(detail("one")), ValueText.format(detail("other")));
+                case "close" ->
+                        Step.Close.describe(
+                                ValueText.format(detail("host")), ValueText.format(detail("peer")));
                 case "heal" -> "the partition heals";
                 case "duplicate" -> "the network duplicates " + affectedValue;
                 default -> eventKind + " " + affectedValue;
@@ -130,6 +133,11 @@ public sealed interface TraceEvent {
                             "reset",
                             ImmutableMap.of(
                                     "one", ValueTrees.of(one), "other", ValueTrees.of(other)));
+            case Step.Close(var host, var peer, var _) ->
+                    new EnvironmentEvent(
+                            "close",
+                            ImmutableMap.of(
+                                    "host", ValueTrees.of(host), "peer", ValueTrees.of(peer)));
             case Step.Heal() -> new EnvironmentEvent("heal", Map.of());
         };
     }

@@ -96,6 +96,13 @@ final class FairnessConditions {
                     satisfiedConditionIds(new Fairness.Restart(), "restart of " + host);
             case Step.Heal _ ->
                     satisfiedConditionIds(new Fairness.Healing(), "healing of the partition");
+            // The second half belongs to a fault that has begun, so it needs no declaration.
+            case Step.Close(var host, var peer, var isFirst) when !isFirst ->
+                    new int[] {
+                        internCondition(
+                                new FairnessCondition(
+                                        -1, false, "close by %s to %s".formatted(host, peer)))
+                    };
             case Step.Environmental _ -> NO_CONDITIONS;
         };
     }

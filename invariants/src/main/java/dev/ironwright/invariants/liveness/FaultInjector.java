@@ -72,6 +72,7 @@ final class FaultInjector {
         return switch (event.step()) {
             case Step.Taken step -> !idle.contains(step.host());
             case Step.Shared _, Step.Tick _ -> true;
+            case Step.Close close -> !close.isFirst();
             case Step.Environmental _ -> false;
         };
     }

@@ -55,6 +55,7 @@ public record QuizQuestion(
                         case "reset" ->
                                 "the connection between %s is reset"
                                         .formatted(hostNames.replace(" ", " and "));
+                        case "close" -> hostNames.replace("->", "closes its connection to");
                         case "heal" -> "the partition heals";
                         default -> "the network separates " + hostNames.replace("|", "from");
                     };

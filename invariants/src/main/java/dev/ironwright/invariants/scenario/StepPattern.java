@@ -83,11 +83,11 @@ public sealed interface StepPattern {
         }
     }
 
-    /// A scenario step for a crash, restart, clock tick, partition, heal or reset, such as `crash:
+    /// A scenario step for a crash, restart, clock tick, partition, heal, reset or close, such as `crash:
     /// host1`.
     ///
     /// @param keyword one of [#EVENT_KEYWORDS]
-    /// @param affectedHosts a host, the two hosts of a reset, or both sides of a partition: `host0 host1 | host2`
+    /// @param affectedHosts a host, the two hosts of a reset or a close, or both sides of a partition: `host0 host1 | host2`
     /// @param postconditions selects one of several outcomes of a crash
     record EnvironmentEvent(
             String keyword, String affectedHosts, List<Postcondition> postconditions)
@@ -103,7 +103,7 @@ public sealed interface StepPattern {
 
         /// The keywords that begin such lines.
         public static final List<String> EVENT_KEYWORDS =
-                List.of("crash", "restart", "tick", "partition", "heal", "reset");
+                List.of("crash", "restart", "tick", "partition", "heal", "reset", "close");
 
         /// Returns the pattern for an environment step, or empty if it drops or duplicates a
         /// packet.
@@ -120,6 +120,8 @@ public sealed interface StepPattern {
                                 new EnvironmentEvent("partition", describePartition(hostGroups)));
                 case Step.Reset(var one, var other) ->
                         Optional.of(new EnvironmentEvent("reset", one + " " + other));
+                case Step.Close(var host, var peer, var _) ->
+                        Optional.of(new EnvironmentEvent("close", host + " -> " + peer));
                 case Step.Heal() -> Optional.of(new EnvironmentEvent("heal", ""));
                 case Step.Drop _, Step.Duplicate _ -> Optional.empty();
             };

@@ -257,6 +257,9 @@ final class ReferenceLivenessGraph {
 
     private Set<FairnessCondition> conditions(NumberedStep edge) {
         var conditions = new HashSet<FairnessCondition>();
+        if (edge.step instanceof Step.Close close && !close.isFirst()) {
+            conditions.add(new FairnessCondition(-1, false, List.of(close)));
+        }
         if (edge.step instanceof Step.Taken(var host, var action, var received, var _)) {
             var type = action.getClass();
             for (int i = 0; i < fairness.size(); i++) {

@@ -254,7 +254,11 @@ class StallSearchTest {
         var claims = List.of("WrittenSurvives");
         var fragile = search(UpdateStream.with("resets=1").claiming(claims), 1, 1000, PLAN);
         var steps = fragile.stalls.confirmed().orElseThrow().prefix().transitions();
-        assertTrue(steps.stream().anyMatch(it -> it.step() instanceof Step.Reset));
+        assertTrue(
+                steps.stream()
+                        .anyMatch(it ->
+                                it.step() instanceof Step.Reset
+                                        || it.step() instanceof Step.Close));
 
         var settings = "resets=1 backupCrashes=1 restarts=true resends=true";
         var robust = search(UpdateStream.with(settings).claiming(claims), 1, 1000, PLAN).stalls;

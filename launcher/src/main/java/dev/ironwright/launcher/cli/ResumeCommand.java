@@ -27,7 +27,8 @@ import java.util.List;
 
 /// The `resume` command, which continues a check from its checkpoint. If the protocol has
 /// changed incompatibly, a built-in one is checked from the start in a subfolder, and a user's
-/// own causes an error. The checkpoint is kept in both cases.
+/// own causes an error. A search whose steps this release has changed also starts again. The
+/// checkpoint is always kept.
 final class ResumeCommand implements Command {
 
     static final String SUMMARY = "Resumes a check from its checkpoint.";
@@ -109,14 +110,17 @@ final class ResumeCommand implements Command {
         try {
             return CheckCommand.run(resumedRequest, effectiveOptions, console);
         } catch (CheckpointException e) {
-            if (!e.isOfChange() || !ModelPlace.isBuiltIn(savedArguments.getFirst())) {
+            if (e.isOfEarlierChecker()) {
+                console.printErr(String.valueOf(e.getMessage()));
+            } else if (e.isOfChange() && ModelPlace.isBuiltIn(savedArguments.getFirst())) {
+                console.printErr(
+                        "The built-in model %s has changed, so its checkpoint cannot be resumed."
+                                .formatted(savedArguments.getFirst()));
+            } else {
                 throw e;
             }
         }
         var restartFolder = checkpointFolder.resolve(RESTART_FOLDER_NAME);
-        console.printErr(
-                "The built-in model %s has changed, so its checkpoint cannot be resumed."
-                        .formatted(savedArguments.getFirst()));
         console.printErr(
                 "The checkpoint is kept in %s, for the version that wrote it."
                         .formatted(checkpointFolder));

@@ -134,7 +134,8 @@ final class RestartingWalker extends Walker {
             if (isFaultFree
                     && (step instanceof Step.Crash
                             || step instanceof Step.Partition
-                            || step instanceof Step.Reset)) {
+                            || step instanceof Step.Reset
+                            || step instanceof Step.Close && step.isFault())) {
                 continue;
             }
             double weight = weights.weigh(choices.event(i), isFirstState);

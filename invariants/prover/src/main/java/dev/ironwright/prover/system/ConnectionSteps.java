@@ -68,8 +68,8 @@ public record ConnectionSteps(TransitionSystem system) {
         return steps;
     }
 
-    /// The checker marks both directions at once. Servers notice a reset one after the other, so a
-    /// step may also mark only one.
+    /// Both ends close at once, or one does. The checker also makes the other end follow, which
+    /// only removes executions.
     private SymbolicCollection resets(SymbolicState state) {
         Translation.noteApproximation();
         var successors = SymbolicCollection.EMPTY;

@@ -51,7 +51,7 @@ public final class EnvironmentSteps {
             case Step.Drop _ -> PACKET_LOSS;
             case Step.Duplicate _ -> PACKET_DUPLICATION;
             case Step.Crash(var host) -> crashStepName(host.role());
-            case Step.Reset _ -> ConnectionSteps.RESET;
+            case Step.Reset _, Step.Close _ -> ConnectionSteps.RESET;
             case Step.Tick _ -> TICK;
             case Step.Environmental _ -> STUTTERING;
         };

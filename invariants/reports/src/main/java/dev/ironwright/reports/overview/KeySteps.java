@@ -59,7 +59,13 @@ final class KeySteps {
 
     private static boolean isEvent(OverviewStep step) {
         return switch (step.step()) {
-            case Step.Crash _, Step.Restart _, Step.Partition _, Step.Heal _, Step.Reset _ -> true;
+            case Step.Crash _,
+                    Step.Restart _,
+                    Step.Partition _,
+                    Step.Heal _,
+                    Step.Reset _,
+                    Step.Close _ ->
+                    true;
             default -> !step.losses().isEmpty();
         };
     }

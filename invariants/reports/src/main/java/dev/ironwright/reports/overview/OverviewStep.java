@@ -133,7 +133,8 @@ record OverviewStep(
                     Step.Duplicate _,
                     Step.Partition _,
                     Step.Heal _,
-                    Step.Reset _ ->
+                    Step.Reset _,
+                    Step.Close _ ->
                     Optional.empty();
         };
     }
