@@ -1,7 +1,9 @@
 package dev.ironwright.invariants.conform;
 
 import com.google.common.collect.Range;
+import com.google.gson.JsonPrimitive;
 
+import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Receive;
@@ -51,6 +53,10 @@ final class HostLog {
     final HostId hostId;
     final boolean isGenerated;
     final LogEntry header;
+
+    /// Whether the log shows the resets that the host has no action for.
+    final boolean logsResets;
+
     final Set<Packet<?>> inbox = new LinkedHashSet<>();
 
     /// The keys that would narrow the search, and that some step omits in whole or in part.
@@ -80,6 +86,11 @@ final class HostLog {
         isGenerated = file.isOfGeneratedServer();
         logsInbox = isGenerated;
         header = decodeCurrentLine();
+        logsResets =
+                new JsonPrimitive(true)
+                        .equals(
+                                Objects.requireNonNull(file.currentLine())
+                                        .get(LogKeys.LOGS_RESETS));
         lastReplayed = new Line(header);
     }
 
@@ -184,7 +195,8 @@ final class HostLog {
                                         stateBefore, take.step().received(), lastVolatileStep)
                                 : null;
             }
-            case Candidate.Keep _ -> logsInbox = true;
+            case Candidate.Keep(var delivery) ->
+                    logsInbox |= !(delivery.packet().message() instanceof ConnectionReset);
             case Candidate.Restart restart -> {
                 crashCount += restart.isCrash() ? 1 : 0;
                 tick = isGenerated ? 0 : tick;

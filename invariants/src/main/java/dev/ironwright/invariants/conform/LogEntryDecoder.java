@@ -21,6 +21,7 @@ import dev.ironwright.protocols.ConnectionReset;
 import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Message;
+import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.model.ActionType;
@@ -349,7 +350,8 @@ final class LogEntryDecoder {
     }
 
     private Class<?> receivedType(String name) {
-        if (name.equals(ConnectionReset.class.getSimpleName()) && instance.receivesResets(host)) {
+        if (name.equals(ConnectionReset.class.getSimpleName())
+                && instance.setup().network() == Network.CONNECTIONS) {
             return ConnectionReset.class;
         }
         return instance.model().actions().stream()

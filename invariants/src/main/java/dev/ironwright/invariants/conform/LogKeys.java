@@ -11,6 +11,9 @@ import java.util.stream.IntStream;
 /// The keys of a log line. Other keys are ignored unless they look like misspellings.
 final class LogKeys {
 
+    /// In the first line, promises a `kept` line for each reset that the host has no action for.
+    static final String LOGS_RESETS = "logsResets";
+
     private static final List<String> HEADER_KEYS = List.of("host", "protocol", "bounds", "state");
     private static final List<String> STEP_KEYS =
             List.of("state time action parameters received sent changed kept delivery".split(" "));
@@ -28,7 +31,10 @@ final class LogKeys {
     private LogKeys() {}
 
     static boolean isKnown(String key) {
-        return STEP_KEYS.contains(key) || HEADER_KEYS.contains(key) || key.equals("step");
+        return STEP_KEYS.contains(key)
+                || HEADER_KEYS.contains(key)
+                || key.equals("step")
+                || key.equals(LOGS_RESETS);
     }
 
     /// @throws UnreadableLogException if an unknown key resembles a key that the line lacks

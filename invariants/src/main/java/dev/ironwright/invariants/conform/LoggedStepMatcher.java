@@ -290,7 +290,8 @@ final class LoggedStepMatcher {
             return List.of(new Delivery(packet, Origin.ASSUMED, 0));
         }
         var deliveries = network.deliveriesOf(packet);
-        dependsOnOtherHosts = !network.contains(packet) && maySendLater(sender);
+        dependsOnOtherHosts =
+                (deliveries.isEmpty() || !network.contains(packet)) && maySendLater(sender);
         if (deliveries.isEmpty()) {
             lacksPacket = true;
             var caveat = dependsOnOtherHosts ? " (the sender's later lines were not reached)" : "";

@@ -80,6 +80,9 @@ final class ReplayedExecution {
                         .toList();
         state = new ReplayedSystemState(instance, limits.maxPackets(), hostStates, undoLog);
         var _ = state.network().index();
+        logs.values().stream()
+                .filter(it -> it.logsResets)
+                .forEach(it -> state.network().expectResetsAt(it.hostId));
         oldestRetainedState =
                 new ReplayedSystemState(instance, limits.maxPackets(), hostStates, undoLog);
     }
@@ -178,6 +181,9 @@ final class ReplayedExecution {
             outsideInputs.addParameters(line.actionType().orElseThrow(), take.step().action());
         } else if (candidate instanceof Candidate.Keep(var delivery)) {
             deliver(log, delivery);
+            if (delivery.packet().message() instanceof ConnectionReset) {
+                state.network().consume(delivery.packet());
+            }
         }
     }
 
@@ -198,7 +204,9 @@ final class ReplayedExecution {
                         || instance.setup().handlesRetries())) {
             omissions.add("the number of lost packets, as the model has partitions or retries");
         }
-        if (readsInboxes && log.inbox.add(packet)) {
+        if (readsInboxes
+                && !(packet.message() instanceof ConnectionReset)
+                && log.inbox.add(packet)) {
             undoLog.add(() -> log.inbox.remove(packet));
         }
     }

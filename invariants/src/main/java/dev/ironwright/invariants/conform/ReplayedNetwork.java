@@ -18,9 +18,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The packets in flight during a replay. Logs do not record network faults, so a loss or
@@ -63,6 +66,13 @@ final class ReplayedNetwork {
     /// not show how many packets the reset lost, and equal packets may leave that open for long.
     private final Map<Route, List<Packet<?>>> receivedSinceReset = new HashMap<>();
 
+    /// The packets on connections that no reset can directly precede, because resets happen between
+    /// steps. Equal packets may differ in that, so the keys are compared by identity.
+    private final IdentityHashMap<Packet<?>, Boolean> midStepPackets = new IdentityHashMap<>();
+
+    /// The hosts that log resets although they have no action for them.
+    private final Set<HostId> hostsLoggingResets = new HashSet<>();
+
     private @Nullable PacketIndex index;
     private int dropsLeft;
     private int duplicatesLeft;
@@ -82,6 +92,8 @@ final class ReplayedNetwork {
     ReplayedNetwork copy(UndoLog newUndoLog) {
         var copy = new ReplayedNetwork(instance, maxPackets, newUndoLog);
         copy.receivedSinceReset.putAll(receivedSinceReset);
+        copy.midStepPackets.putAll(midStepPackets);
+        copy.hostsLoggingResets.addAll(hostsLoggingResets);
         copy.copyCounts.putAll(copyCounts);
         queues.forEach((route, queue) -> copy.queues.put(route, new ArrayDeque<>(queue)));
         copy.repeatable.putAll(repeatable);
@@ -99,7 +111,41 @@ final class ReplayedNetwork {
         return index;
     }
 
-    void send(Packet<?> packet) {
+    void expectResetsAt(HostId host) {
+        hostsLoggingResets.add(host);
+    }
+
+    void sendInitial(List<Packet<?>> packets) {
+        for (var packet : packets) {
+            if (kind == Network.CONNECTIONS) {
+                undoLog.put(midStepPackets, packet, true);
+            }
+            send(packet);
+        }
+    }
+
+    void sendInOneStep(List<Packet<?>> packets) {
+        var destinations = new HashSet<HostId>();
+        for (var packet : packets) {
+            if (kind == Network.CONNECTIONS && !destinations.add(packet.destination())) {
+                undoLog.put(midStepPackets, packet, true);
+            }
+            send(packet);
+        }
+    }
+
+    /// A restart may undo the host's last resets, after which it continues within a step.
+    void forgetPlacesOfResets(HostId host) {
+        queues.forEach((route, queue) -> {
+            if (route.destination.equals(host)
+                    && !queue.isEmpty()
+                    && receivedSinceReset.containsKey(route)) {
+                undoLog.put(midStepPackets, queue.getFirst(), null);
+            }
+        });
+    }
+
+    private void send(Packet<?> packet) {
         add(packet, false);
         if (copyCounts.size() > maxPackets) {
             remove(copyCounts.keySet().iterator().next());
@@ -127,6 +173,9 @@ final class ReplayedNetwork {
         if (kind.ordered()) {
             undoLog.add(() -> queueOf(removed).addFirst(removed));
         }
+        if (midStepPackets.containsKey(removed)) {
+            undoLog.put(midStepPackets, removed, null);
+        }
         int count = copyCounts.getOrDefault(removed, 0);
         assert count > 0;
         setCopyCount(removed, count - 1);
@@ -149,7 +198,7 @@ final class ReplayedNetwork {
         return kind.ordered() ? new Route(packet) : packet;
     }
 
-    /// Returns whether the packet reports the reset of a connection, which can happen at any time.
+    /// Returns whether the packet reports the reset of a connection, which can arrive at any time.
     private boolean isReset(Packet<?> packet) {
         return kind == Network.CONNECTIONS
                 && packet.message() instanceof ConnectionReset
@@ -161,7 +210,9 @@ final class ReplayedNetwork {
         var window = new ArrayDeque<>(received);
         int position = 0;
         for (var queued : queueOf(packet)) {
-            if (queued.equals(packet) && Iterables.elementsEqual(window, received)) {
+            if (queued.equals(packet)
+                    && Iterables.elementsEqual(window, received)
+                    && !(received.isEmpty() && midStepPackets.containsKey(queued))) {
                 return position;
             }
             window.addLast(queued);
@@ -173,11 +224,12 @@ final class ReplayedNetwork {
 
     private boolean losesFreely(HostId source, HostId destination) {
         if (kind == Network.CONNECTIONS) {
-            // A host without an action for resets logs none.
+            // A host without an action for resets need not log them.
             return !source.equals(destination)
                     && (receivedSinceReset.containsKey(new Route(source, destination))
                             || instance.indexOf(destination) < 0
-                            || !instance.receivesResets(destination));
+                            || !(instance.receivesResets(destination)
+                                    || hostsLoggingResets.contains(destination)));
         }
         return kind.loses()
                 || setup.handlesRetries()
@@ -223,7 +275,13 @@ final class ReplayedNetwork {
 
     /// Explains why a packet has no delivery.
     String whyUndeliverable(Packet<?> packet) {
-        if (contains(packet) && kind == Network.CONNECTIONS) {
+        if (contains(packet) && List.of().equals(receivedSinceReset.get(new Route(packet)))) {
+            return "%s directly follows a ConnectionReset, but a reset cannot separate the packets of one step, or precede initial packets"
+                    .formatted(packet);
+        }
+        boolean isBehindHead =
+                contains(packet) || !mayDeliverLaterSend(packet.source(), packet.destination());
+        if (isBehindHead && kind == Network.CONNECTIONS) {
             return "%s was received before %s, but no ConnectionReset marks that gap"
                     .formatted(packet, queueOf(packet).getFirst());
         }
@@ -338,6 +396,9 @@ final class ReplayedNetwork {
                 kind.ordered() ? packets() : new HashMap<>(copyCounts),
                 new HashMap<>(repeatable),
                 new HashMap<>(receivedSinceReset),
+                midStepPackets.isEmpty()
+                        ? List.of()
+                        : packets().stream().map(midStepPackets::containsKey).toList(),
                 dropsLeft,
                 duplicatesLeft);
     }

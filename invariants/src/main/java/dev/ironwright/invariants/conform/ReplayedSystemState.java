@@ -70,7 +70,10 @@ final class ReplayedSystemState {
     void initialize(int hostIndex, Outcome.Move<?> start) {
         undoLog.set(hostStates, hostIndex, start.next());
         var host = modelInstance.hosts().get(hostIndex);
-        start.sent().forEach(send -> network.send(new Packet<>(host, send.to(), send.message())));
+        network.sendInitial(
+                start.sent().stream()
+                        .<Packet<?>>map(send -> new Packet<>(host, send.to(), send.message()))
+                        .toList());
     }
 
     void restart(Candidate.Restart restart) {
@@ -79,6 +82,7 @@ final class ReplayedSystemState {
         restart.unreceived().stream()
                 .filter(it -> !(it.message() instanceof ConnectionReset))
                 .forEach(network::restore);
+        network.forgetPlacesOfResets(modelInstance.hosts().get(restart.hostIndex()));
     }
 
     /// Applies a step whose delivery has been prepared.
@@ -86,7 +90,7 @@ final class ReplayedSystemState {
         var host = new Change<>(step.host(), hostStates.get(hostIndex), nextState);
         undoLog.set(hostStates, hostIndex, nextState);
         step.received().ifPresent(network::consume);
-        step.sent().forEach(network::send);
+        network.sendInOneStep(step.sent());
         var oldGhostState = ghostState;
         undoLog.add(() -> ghostState = oldGhostState);
         ghostState = ghostState.map(it -> updateGhost(it, step, host));

@@ -10,9 +10,9 @@ public enum SkipReason {
     LIVENESS("liveness or reachability"),
     EXTERNAL_CLIENTS("external clients are not logged"),
     CLOCKS("simultaneous clock readings are not logged"),
-    PACKET_ORDER("the contents of channels are not logged"),
+    PACKET_ORDER("the contents of channels are not logged", "Verify the model with check"),
     UNBOUNDED_DOMAIN("unbounded domain"),
-    CONNECTIONS("the packets that a reset loses are not logged"),
+    CONNECTIONS("the packets that a reset loses are not logged", "Verify the model with check"),
     CLIENT_REQUESTS("the specification covers only the model's own clients"),
 
     UNLOGGED_HOST("a host has no log", "Add the missing logs"),

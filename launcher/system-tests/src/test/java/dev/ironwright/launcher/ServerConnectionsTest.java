@@ -101,7 +101,7 @@ class ServerConnectionsTest {
                 record OnItem(Parameters parameters) implements Receive<Node, Item> {
                     public Outcome<Node> step(Node self, Packet<Item> in, Local at) {
                         int number = in.message().number;
-                        if (number == parameters.stuckAt) return skip("is stuck");
+                        if (number == parameters.stuckAt && in.source().index() == 0) return skip("is stuck");
                         var link = self.link(in.source());
                         boolean isGap = number > link.last + 1;
                         boolean isError = number <= link.last || isGap && !link.warned;

@@ -18,7 +18,6 @@ import dev.ironwright.runtime.internal.host.ReliablePeerLink;
 import dev.ironwright.runtime.internal.host.ReplicaComparison;
 import dev.ironwright.runtime.internal.host.RequestBatching;
 import dev.ironwright.runtime.internal.host.Restoration;
-import dev.ironwright.runtime.internal.host.RetransmissionTimeout;
 import dev.ironwright.runtime.internal.host.RetryFilter;
 import dev.ironwright.runtime.internal.host.SessionExpiry;
 import dev.ironwright.runtime.internal.host.Snapshots;
@@ -154,14 +153,13 @@ public final class HostLoop implements Transport.Listener, Closeable {
             if (peer != host.selfPeer()) {
                 var handshake = new Handshake(host, peer, journal.incarnation(), options);
                 comparison.addPeer(peer.name, handshake);
-                var retransmissionTimeout = new RetransmissionTimeout(transport.losesFrames());
                 peerLinks.add(
                         new ReliablePeerLink(
                                 host,
                                 peer,
                                 handshake,
                                 counters,
-                                retransmissionTimeout,
+                                transport,
                                 options.bytesPerPeer()));
                 linksByPeer.put(peer.name, peerLinks.getLast());
             }
@@ -561,6 +559,10 @@ public final class HostLoop implements Transport.Listener, Closeable {
     public void watch(StepListener listener) {
         if (listener instanceof StepLog log) {
             journalWriter.attach(log);
+            if (host.setup().code().resetsConnections() && !host.receivesResets()) {
+                log.announceResets();
+                host.onIgnoredReset(peer -> log.keptReset(host.timeMillis, peer));
+            }
         }
         stepListener = Optional.of(listener);
         host.host.watch(listener);

@@ -76,7 +76,7 @@ record ServerImage(
                         setup.hosts().size(), new HostSnapshot.PeerState(0, 0, 0, 1, List.of()));
         var trailer =
                 new HostSnapshot.Trailer(
-                        0, restoration, Optional.of(latest.clock.forReplacement()));
+                        0, restoration, Optional.of(latest.clock.forReplacement()), Map.of());
         var snapshot =
                 new HostSnapshot(
                         latest.timeMillis, 0, host.state(), List.of(), peerLinkStates, trailer);

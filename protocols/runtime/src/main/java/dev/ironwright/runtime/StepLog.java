@@ -39,6 +39,10 @@ public final class StepLog implements StepListener, AutoCloseable {
     private long fileSize;
     private long stepCount;
     private long deliveryNumber;
+    private boolean logsResets;
+
+    /// Has the name and the form of the model's message.
+    private record ConnectionReset() {}
 
     private StepLog(String protocolName, HostName hostName, Path file) {
         this.protocolName = protocolName;
@@ -115,7 +119,20 @@ public final class StepLog implements StepListener, AutoCloseable {
         logEntry.addProperty("protocol", protocolName);
         logEntry.add("bounds", StepLogJson.toJson(bounds));
         logEntry.add("state", StepLogJson.toJson(state));
+        if (logsResets) {
+            logEntry.addProperty("logsResets", true);
+        }
         write(logEntry, false);
+    }
+
+    /// Makes the first line promise that [#keptReset] reports every gap.
+    void announceResets() {
+        logsResets = true;
+    }
+
+    /// Logs a reset that the host has no action for.
+    void keptReset(long timeMillis, HostName peer) {
+        kept(timeMillis, new Letter(peer, new ConnectionReset()));
     }
 
     @Override

@@ -17,6 +17,11 @@ public interface Transport {
         return false;
     }
 
+    /// Returns the size up to which several messages to a server share a frame.
+    default int maxBatchBytes() {
+        return 1 << 16;
+    }
+
     /// Schedules a turn of the host loop after a journal write completes. Thread-safe.
     void wake();
 

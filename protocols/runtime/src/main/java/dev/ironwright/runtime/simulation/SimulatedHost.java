@@ -29,6 +29,7 @@ final class SimulatedHost implements SimulatedNetwork.Node, Transport {
 
     final SimulatedClock clock;
     ServerEnvironment environment = ServerEnvironment.NONE;
+    boolean batchesPackets = true;
 
     private final HostSetup setup;
     private final EventScheduler scheduler;
@@ -361,6 +362,11 @@ final class SimulatedHost implements SimulatedNetwork.Node, Transport {
     @Override
     public boolean isConnected(HostName client) {
         return network.canReach(name(), client);
+    }
+
+    @Override
+    public int maxBatchBytes() {
+        return batchesPackets ? Transport.super.maxBatchBytes() : 0;
     }
 
     @Override

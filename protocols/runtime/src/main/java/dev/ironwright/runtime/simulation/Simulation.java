@@ -202,6 +202,12 @@ public final class Simulation {
         scheduler.scheduleAfter(endMillis, () -> network.isolate(Set.of()));
     }
 
+    /// Sends each packet between servers in a frame of its own, as large packets are, so that a
+    /// fault can separate any two. Call it before [#run].
+    public void sendPacketsSeparately() {
+        hosts.forEach(host -> host.batchesPackets = false);
+    }
+
     /// Returns the simulated time in milliseconds.
     public long now() {
         return scheduler.nowMillis();

@@ -60,6 +60,7 @@ public final class DurableHost {
 
     private Timers timers = new Timers(List.of(), 0);
     private Consumer<String> stepListener = _ -> {};
+    private Consumer<HostName> ignoredResetListener = _ -> {};
 
     /// Whether running the host's actions might let it accept a packet that it just skipped.
     private boolean mayHaveEnabledActions;
@@ -203,6 +204,7 @@ public final class DurableHost {
         }
         if (peer != null) {
             peer.lastReceivedSequence++;
+            peer.incoming = Peer.Incoming.OPEN;
         } else if (reception != Reception.SKIPPED) {
             line.onServed(source);
         }
@@ -215,19 +217,42 @@ public final class DurableHost {
         return message.length == 0;
     }
 
-    /// Delivers a reset after the peer's messages so far. Returns false if the host ignores resets.
-    boolean receiveReset(Peer peer) {
-        if (setup.code().connectionReset(setup.self().role()).isEmpty()) {
-            return false;
-        }
+    /// Returns whether the host has an action for resets.
+    public boolean receivesResets() {
+        return setup.code().connectionReset(setup.self().role()).isPresent();
+    }
+
+    /// Reports the peer of each reset that a host without an action for them passes over.
+    public void onIgnoredReset(Consumer<HostName> listener) {
+        ignoredResetListener = listener;
+    }
+
+    /// Resets a connection without waiting for the peer. Its further messages may continue a step,
+    /// or precede packets that the host has since sent, so they are lost up to its own reset.
+    void resetAlone(Peer peer) {
+        sendReset(peer);
+        abandonStream(peer);
+        receiveReset(peer);
+        peer.needsHandshake = true;
+    }
+
+    void abandonStream(Peer peer) {
+        appendRecord(JournalRecordType.STREAM_ABANDONED, peer);
+        peer.incoming = Peer.Incoming.ABANDONED;
+    }
+
+    /// Delivers a reset after the peer's messages so far.
+    void receiveReset(Peer peer) {
         var reception = tryDeliver(peer.name, RESET);
         assert reception != Reception.MALFORMED : "the host cannot decode its own reset";
         appendRecord(JournalRecordType.RESET_RECEIVED, peer);
         if (reception == Reception.SKIPPED) {
             deferredPackets.add(peer.name, RESET, timeMillis);
         }
+        if (peer.incoming == Peer.Incoming.REPLACED) {
+            peer.incoming = Peer.Incoming.OPEN;
+        }
         routeOutput();
-        return true;
     }
 
     /// Queues a reset after the messages to the peer so far.
@@ -279,6 +304,7 @@ public final class DurableHost {
         if (isReset(message) && setup.code().resetsConnections() && peer(source) != null) {
             var reset = setup.code().connectionReset(setup.self().role());
             if (reset.isEmpty()) {
+                ignoredResetListener.accept(source);
                 return Reception.TAKEN;
             }
             packet = reset.get();
@@ -472,6 +498,7 @@ public final class DurableHost {
             // The rest of the old stream would reach the new incarnation without its beginning.
             peer.outbox.removeBefore(peer.outbox.endSequence());
             peer.outbox.add(RESET);
+            peer.incoming = Peer.Incoming.REPLACED;
         }
         peer.resetForIncarnation(incarnation);
     }

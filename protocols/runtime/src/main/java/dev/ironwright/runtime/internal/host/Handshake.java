@@ -76,6 +76,11 @@ public final class Handshake {
         return isComplete;
     }
 
+    /// Returns true if a hello starts another handshake with the ID that has completed this one.
+    boolean isSupersededBy(Hello hello) {
+        return isComplete && hello.connectionId() != peerConnectionId;
+    }
+
     Optional<String> rejection() {
         return isComplete ? Optional.empty() : rejection;
     }

@@ -197,8 +197,7 @@ public final class HostActionRunner {
         for (var peer : blockedPeers) {
             if (deferredPackets.totalBytes() > options.bytesPerPeer()) {
                 counters.add(Count.SKIPPED_FORGOTTEN, host.dropDeferredFrom(peer));
-                host.sendReset(peer);
-                var _ = host.receiveReset(peer);
+                host.resetAlone(peer);
             }
         }
     }

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -23,6 +25,7 @@ import java.util.function.Supplier;
 ///     incarnation · last number received · last number acknowledged
 ///     number of the first queued message · count · messages
 /// since 0.5.0: the applied index of a spare's peers · restoration · clock, if it is known
+/// since 0.6.0: for each stream that is not open: the server's index · the stream's state
 /// ```
 public record HostSnapshot(
         long timeMillis,
@@ -35,19 +38,44 @@ public record HostSnapshot(
     /// The parts that the snapshots of releases before 0.5.0 lack.
     ///
     /// @param bypassedIndex see [SpareMonitor]
+    /// @param closedStreams the incoming streams that are not open, by the index of their server
     public record Trailer(
-            long bypassedIndex, Restoration restoration, Optional<StoredClock> clock) {
+            long bypassedIndex,
+            Restoration restoration,
+            Optional<StoredClock> clock,
+            Map<Integer, Peer.Incoming> closedStreams) {
+
+        /// A state is stored as its index in this list.
+        private static final List<Peer.Incoming> CLOSED_STATES =
+                List.of(Peer.Incoming.ABANDONED, Peer.Incoming.REPLACED);
 
         private void writeTo(ByteWriter out) {
             restoration.writeTo(out.putVarLong(bypassedIndex));
             clock.ifPresent(it -> it.writeTo(out));
+            assert clock.isPresent() || closedStreams.isEmpty() : "they would be read as a clock";
+            closedStreams.forEach((index, state) -> out.putVarLong(index).put(CLOSED_STATES.indexOf(state)));
         }
 
         private static Trailer read(ByteReader in) throws IOException {
             return new Trailer(
                     in.hasMore() ? in.readVarLong() : 0,
                     in.hasMore() ? Restoration.read(in) : Restoration.NONE,
-                    in.hasMore() ? Optional.of(StoredClock.read(in)) : Optional.empty());
+                    in.hasMore() ? Optional.of(StoredClock.read(in)) : Optional.empty(),
+                    readClosedStreams(in));
+        }
+
+        private static Map<Integer, Peer.Incoming> readClosedStreams(ByteReader in)
+                throws IOException {
+            var streams = new TreeMap<Integer, Peer.Incoming>();
+            while (in.hasMore()) {
+                int serverIndex = in.readVarInt();
+                int code = in.readUnsignedByte();
+                if (code >= CLOSED_STATES.size()) {
+                    throw new IOException("a stream has the unknown state " + code);
+                }
+                streams.put(serverIndex, CLOSED_STATES.get(code));
+            }
+            return streams;
         }
     }
 
@@ -70,7 +98,8 @@ public record HostSnapshot(
                 encodedHostState,
                 deferredPackets,
                 peerStates,
-                new Trailer(trailer.bypassedIndex, restoration, trailer.clock));
+                new Trailer(
+                        trailer.bypassedIndex, restoration, trailer.clock, trailer.closedStreams));
     }
 
     /// Omits the part that is not journaled, because a server observes it again after a restart.
@@ -81,7 +110,7 @@ public record HostSnapshot(
                 encodedHostState,
                 deferredPackets,
                 peerStates,
-                new Trailer(0, trailer.restoration, trailer.clock));
+                new Trailer(0, trailer.restoration, trailer.clock, trailer.closedStreams));
     }
 
     /// The saved sequence numbers and unacknowledged messages for one peer.
@@ -109,6 +138,10 @@ public record HostSnapshot(
             deferredPackets.add(new Host.Sent(packet.source, packet.message));
         }
         var peerStates = durableHost.peers().stream().map(HostSnapshot::peerStateOf).toList();
+        var closedStreams = new TreeMap<Integer, Peer.Incoming>();
+        durableHost.peers().stream()
+                .filter(peer -> peer.incoming != Peer.Incoming.OPEN)
+                .forEach(peer -> closedStreams.put(peer.serverIndex, peer.incoming));
         return new HostSnapshot(
                 durableHost.journalBuffer().lastRecordMillis(),
                 durableHost.sentMessageCount,
@@ -118,7 +151,8 @@ public record HostSnapshot(
                 new Trailer(
                         durableHost.spare.indexToStore(),
                         durableHost.time.restoration(),
-                        Optional.of(durableHost.time.clock())));
+                        Optional.of(durableHost.time.clock()),
+                        closedStreams));
     }
 
     private static PeerState peerStateOf(Peer peer) {
@@ -218,6 +252,9 @@ public record HostSnapshot(
             peer.incarnation = peerState.incarnation;
             peer.lastReceivedSequence = peerState.lastReceivedSequence;
             peer.lastAckedSequence = peerState.lastAckedSequence;
+            peer.incoming =
+                    parsedSnapshot.trailer.closedStreams.getOrDefault(
+                            peer.serverIndex, Peer.Incoming.OPEN);
             peer.outbox.restore(peerState.firstQueuedSequence, peerState.queuedMessages);
         }
     }

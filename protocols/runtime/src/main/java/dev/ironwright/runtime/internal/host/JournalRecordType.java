@@ -63,7 +63,10 @@ enum JournalRecordType {
     /// 4 bytes: the digest of the messages sent during this frame.
     OUTPUT_DIGEST(30),
     /// 4 bytes: the digest of the host's state.
-    STATE_DIGEST(31);
+    STATE_DIGEST(31),
+
+    /// Server: its messages are discarded up to its next reset.
+    STREAM_ABANDONED(32);
 
     private static final JournalRecordType[] ALL_TYPES = values();
 

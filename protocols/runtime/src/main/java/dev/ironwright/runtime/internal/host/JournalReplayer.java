@@ -314,7 +314,8 @@ final class JournalReplayer implements Journal.Replay {
             case CLOCK -> durableHost.time.update(StoredClock.read(in));
             case RESTORATION -> durableHost.time.update(Restoration.read(in));
             case SUPERSEDED -> durableHost.replaceUnsentWithNewest(readPeer(in), in.readVarLong());
-            case RESET_RECEIVED -> requireEqual(true, durableHost.receiveReset(readPeer(in)));
+            case RESET_RECEIVED -> durableHost.receiveReset(readPeer(in));
+            case STREAM_ABANDONED -> durableHost.abandonStream(readPeer(in));
             case RESET_SENT -> durableHost.sendReset(readPeer(in));
             case SENT -> requireEqual(in.readVarLong(), durableHost.sentMessageCount);
         }

@@ -7,6 +7,15 @@ import dev.ironwright.runtime.internal.io.Outbox;
 /// outgoing queue. The server's own entry queues self-addressed messages.
 public final class Peer {
 
+    /// The state of the stream from a member, for a protocol over connections.
+    public enum Incoming {
+        OPEN,
+        /// The host has been given a reset, so messages are discarded up to the member's next one.
+        ABANDONED,
+        /// The member has a new incarnation, and the host is owed a reset before its messages.
+        REPLACED
+    }
+
     public final HostName name;
 
     /// The index in the configuration's server list.
@@ -22,6 +31,12 @@ public final class Peer {
 
     /// The number of the last message that the member has acknowledged as durable.
     long lastAckedSequence;
+
+    Incoming incoming = Incoming.OPEN;
+
+    /// Whether both ends must reset the connection, which a new handshake does. Not stored, because
+    /// a restart also causes one.
+    boolean needsHandshake;
 
     /// Whether its last hello came from another cluster. Not stored.
     boolean isFromOtherCluster;

@@ -81,6 +81,16 @@ public final class PeerBacklog {
         return droppedCount;
     }
 
+    /// Queues a reset after the messages so far, unless the last of them is an unsent reset.
+    void endWithReset() {
+        host.routeOutput();
+        long last = peer.outbox.endSequence() - 1;
+        if (last < Math.max(firstUnsentSequence, peer.outbox.firstSequence())
+                || !DurableHost.isReset(peer.outbox.get(last))) {
+            host.sendReset(peer);
+        }
+    }
+
     /// Ends an overflow once the peer has all earlier messages. Returns true if it did.
     boolean endOverflowIfDrained() {
         if (peer.outbox.firstSequence() < overflowSequence) {

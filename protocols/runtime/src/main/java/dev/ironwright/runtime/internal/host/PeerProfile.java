@@ -27,10 +27,16 @@ public record PeerProfile(List<Long> memberIncarnations, Map<String, String> set
 
     private static final String AWAITS_PREDECESSOR_KEY = "awaits predecessor";
 
+    /// Servers over connections have sent their resets to each other since 0.6.0.
+    private static final String SENDS_RESETS_KEY = "sends resets";
+
     static PeerProfile of(DurableHost host, long incarnation) {
         var settings = sharedSettings(host.setup(), host.host);
         if (host.formation.awaitsPredecessor()) {
             settings.put(AWAITS_PREDECESSOR_KEY, "true");
+        }
+        if (host.setup().code().resetsConnections()) {
+            settings.put(SENDS_RESETS_KEY, "true");
         }
         host.upgradeBaseline.addToSettings(settings);
         host.time.addToSettings(settings);
@@ -91,7 +97,15 @@ public record PeerProfile(List<Long> memberIncarnations, Map<String, String> set
 
     /// Returns the reason why the other server is incompatible, if it is.
     Optional<String> findIncompatibility(PeerProfile otherProfile, HostCode code) {
-        return findDifference(settings, otherProfile.settings, code);
+        var difference = findDifference(settings, otherProfile.settings, code);
+        if (difference.isEmpty()
+                && code.resetsConnections()
+                && !otherProfile.settings.containsKey(SENDS_RESETS_KEY)) {
+            return Optional.of(
+                    "it runs an earlier release of Ironwright, which resets connections"
+                        + " differently. Stop all servers, and start them with the same release.");
+        }
+        return difference;
     }
 
     static Optional<String> findDifference(

@@ -5,9 +5,12 @@ import dev.ironwright.runtime.Counters.Count;
 import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.TcpTransport;
+import dev.ironwright.runtime.Transport;
 import dev.ironwright.runtime.internal.io.ByteReader;
 import dev.ironwright.runtime.internal.io.ByteWriter;
 import dev.ironwright.runtime.internal.io.Outbox;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,10 +22,7 @@ import java.util.function.BiConsumer;
 /// Frames are sent only after the journal is synced. An acknowledged message is therefore
 /// durable, and a message resent after a crash has the same sequence number and contents.
 ///
-/// For a protocol over connections, an empty message stands for a reset. It takes the place of
-/// the messages that the sender has dropped. Each end also delivers a reset to its own host when a
-/// connection closes, when it is opened again, and after the last message that this end dropped.
-/// Messages are still retransmitted then, so such a reset loses nothing.
+/// For a protocol over connections, [ConnectionResets] adds resets to the messages.
 ///
 /// A frame starts with a one-byte type. Except in a hello, the receiver's four-byte connection
 /// ID and a cumulative acknowledgement follow, and then:
@@ -43,9 +43,6 @@ public final class ReliablePeerLink {
     private static final int GAP_REPORT_FRAME = 4;
     private static final int CHUNK_FRAME = 5;
     private static final int CHUNK_PROGRESS_FRAME = 6;
-
-    /// The size limit for batching messages into one frame.
-    private static final int MAX_BATCH_FRAME_BYTES = 1 << 16;
 
     /// The maximum number of unacknowledged bytes in flight.
     public static final long WINDOW_BYTES = 4L << 20;
@@ -70,6 +67,7 @@ public final class ReliablePeerLink {
     private final Counters counters;
     private final PeerBacklog backlog;
     private final ChunkedTransfer chunkedTransfer;
+    private final int maxBatchBytes;
 
     /// The sequence number of the next message to send.
     private long nextSequenceToSend = 1;
@@ -91,31 +89,28 @@ public final class ReliablePeerLink {
     /// Whether the peer has requested retransmission of the oldest messages.
     private boolean retransmitRequested;
 
-    /// Whether the host must receive a reset before the peer's next message. A crash may lose
-    /// this flag, because every restart sets it.
-    private boolean isResetDue;
-
-    /// Whether the next handshake replaces an earlier connection, and whether one is open.
-    private boolean hasMetPeer;
-
-    private boolean isOpen;
+    /// Null unless the protocol runs over connections.
+    private final @Nullable ConnectionResets resets;
 
     public ReliablePeerLink(
             DurableHost host,
             Peer peer,
             Handshake handshake,
             Counters counters,
-            RetransmissionTimeout timeout,
+            Transport transport,
             long capacityBytes) {
         this.host = host;
         this.peer = peer;
         this.handshake = handshake;
         this.counters = counters;
-        this.timeout = timeout;
+        timeout = new RetransmissionTimeout(transport.losesFrames());
+        maxBatchBytes = transport.maxBatchBytes();
         backlog = new PeerBacklog(host, peer, capacityBytes);
         chunkedTransfer = new ChunkedTransfer(capacityBytes);
-        hasMetPeer = peer.incarnation != 0;
-        isResetDue = hasMetPeer;
+        resets =
+                host.setup().code().resetsConnections()
+                        ? new ConnectionResets(host, peer, backlog)
+                        : null;
     }
 
     public Peer peer() {
@@ -138,7 +133,6 @@ public final class ReliablePeerLink {
     /// Switches to a new incarnation of the peer. Frames of the old one are ignored from now on.
     public void switchToIncarnation(long incarnation) {
         host.fencePeer(peer, incarnation);
-        isResetDue = true;
         backlog.reset();
         chunkedTransfer.discardPartialMessage();
         rewindToOldestUnacked();
@@ -154,26 +148,24 @@ public final class ReliablePeerLink {
 
     /// Notes that a connection has closed, after its last frame was processed.
     public void onDisconnected() {
-        isResetDue |= isOpen;
-        isOpen = false;
+        if (resets != null) {
+            resets.onDisconnected();
+        }
     }
 
     /// Delivers the reset that the host is owed, if any. Returns true if it did.
     public boolean deliverDueReset() {
-        if (!isResetDue) {
-            return false;
-        }
-        isResetDue = false;
-        return host.receiveReset(peer);
+        return resets != null && resets.deliverDueReset();
     }
 
     /// Drops the queued messages that do not fit, and returns their count.
     long dropOverflow() {
-        if (!host.setup().code().resetsConnections()) {
+        if (resets == null) {
             return backlog.dropOverflow();
         }
-        // An earlier reset would make the host resend into a queue that still drops.
-        isResetDue |= backlog.endOverflowIfDrained();
+        if (resets.takeNeedForHandshake()) {
+            onConnected();
+        }
         return backlog.replaceOverflowWithReset();
     }
 
@@ -211,16 +203,18 @@ public final class ReliablePeerLink {
     }
 
     private void receiveHello(Hello hello) throws IOException {
+        if (resets != null && handshake.isSupersededBy(hello)) {
+            onConnected();
+        }
         long knownIncarnation = peer.incarnation;
         if (handshake.receive(hello)) {
             if (knownIncarnation != 0 && knownIncarnation != peer.incarnation) {
                 backlog.reset();
                 chunkedTransfer.discardPartialMessage();
             }
-            isResetDue |=
-                    hasMetPeer || knownIncarnation != 0 && knownIncarnation != peer.incarnation;
-            hasMetPeer = true;
-            isOpen = true;
+            if (resets != null) {
+                resets.onHandshake();
+            }
             handleAcknowledgement(hello.lastReceivedSequence());
             rewindToOldestUnacked();
         }
@@ -247,7 +241,10 @@ public final class ReliablePeerLink {
     }
 
     private void deliver(byte[] message) {
-        if (host.receive(peer.name, message) == Host.Reception.MALFORMED) {
+        if (resets != null && !resets.admits(message)) {
+            host.skipIncomingTo(peer, peer.lastReceivedSequence + 2);
+            counters.add(Count.LOST);
+        } else if (host.receive(peer.name, message) == Host.Reception.MALFORMED) {
             counters.add(Count.MALFORMED);
         }
     }
@@ -440,8 +437,7 @@ public final class ReliablePeerLink {
                 endSequence < sequenceLimit
                         && !chunkedTransfer.needsChunking(outbox.get(endSequence))
                         && (frameBytes == 0
-                                || frameBytes + outbox.get(endSequence).length
-                                        < MAX_BATCH_FRAME_BYTES);
+                                || frameBytes + outbox.get(endSequence).length < maxBatchBytes);
                 endSequence++) {
             int messageLength = outbox.get(endSequence).length;
             frameBytes += ByteWriter.varLongLength(messageLength) + messageLength;
