@@ -73,15 +73,17 @@ final class AnswerTypes {
                 rawClass == Object.class ? "value" : rawClass.getSimpleName());
     }
 
-    /// Returns true if the type is a record that has at least one component and uses the
-    /// compiler-generated `toString`. That method is recognized by its `final` modifier.
     private static boolean isPrintedAsFields(Class<?> type) {
-        return type.isRecord()
-                && !Records.components(type).isEmpty()
-                && Arrays.stream(type.getDeclaredMethods())
-                        .filter(it -> it.getName().equals("toString"))
-                        .map(Method::getModifiers)
-                        .allMatch(Modifier::isFinal);
+        return type.isRecord() && !Records.components(type).isEmpty() && hasGeneratedToString(type);
+    }
+
+    /// Returns true if a record uses the compiler-generated `toString`, which is recognized by its
+    /// `final` modifier.
+    static boolean hasGeneratedToString(Class<?> type) {
+        return Arrays.stream(type.getDeclaredMethods())
+                .filter(it -> it.getName().equals("toString"))
+                .map(Method::getModifiers)
+                .allMatch(Modifier::isFinal);
     }
 
     private static Class<?> rawClassOf(Type type) {

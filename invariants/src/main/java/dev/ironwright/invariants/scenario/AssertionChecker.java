@@ -40,7 +40,11 @@ final class AssertionChecker {
     Optional<String> failureMessage(Assertion assertion, Trace trace) {
         var state = trace.last();
         return switch (assertion) {
-            case Assertion.StateAssertion stateAssertion -> stateAssertion.failureMessage(state);
+            case Assertion.StateAssertion condition ->
+                    stepResolver
+                            .conditions()
+                            .findProblem(condition, state)
+                            .or(() -> condition.failureMessage(state));
             case Assertion.StepEnabled(var stepPattern) -> checkEnabled(state, stepPattern);
             case Assertion.StepDisabled(var stepPattern, var expectedReason) ->
                     checkDisabled(state, stepPattern, expectedReason);
@@ -62,7 +66,7 @@ final class AssertionChecker {
             case StepPatternResolver.StepResolution.UniqueMatch _ -> Optional.empty();
             case StepPatternResolver.StepResolution.NoUniqueMatch(var failureReason, var _) ->
                     stepResolver.isAnyMatchEnabled(state, stepPattern)
-                            ? Optional.empty()
+                            ? stepResolver.conditions().findProblem(stepPattern, state)
                             : Optional.of(failureReason);
         };
     }
@@ -75,6 +79,10 @@ final class AssertionChecker {
         }
         if (stepResolver.isAnyMatchEnabled(state, stepPattern)) {
             return Optional.of("the step is enabled");
+        }
+        var problem = stepResolver.conditions().findProblem(stepPattern, state);
+        if (problem.isPresent()) {
+            return problem;
         }
         var disabledReasons = stepResolver.disabledReasons(state, stepPattern);
         var normalizedReasons = disabledReasons.stream().map(Spaces::normalize).toList();

@@ -41,12 +41,6 @@ public record FieldCondition(
         return new StatePathResolver(state).failureMessage(this);
     }
 
-    /// Describes a host, field or constant that exists in no state like this one, if the condition
-    /// names one.
-    public Optional<String> unknownName(GlobalState state) {
-        return new StatePathResolver(state).unknownName(this);
-    }
-
     @Override
     public String toString() {
         return fieldPath + " " + operator + " " + expectedValue;

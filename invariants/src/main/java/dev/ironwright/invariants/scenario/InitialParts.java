@@ -35,9 +35,9 @@ final class InitialParts {
         return switch (assertion) {
             case Assertion.FieldComparison(var condition) ->
                     condition.expectedValue() instanceof ValuePattern.WordPattern(var word)
-                                    && word.contains(".")
+                                    && StatePathResolver.mayBePath(word)
                             ? Optional.empty()
-                            : Optional.of(condition.fieldPath().split("[.\\[]", 2)[0]);
+                            : Optional.of(StatePathResolver.rootOf(condition.fieldPath()));
             case Assertion.PacketInFlight(var packet) -> packet.source();
             case Assertion.NoPacketInFlight(var packet) -> packet.source();
             default -> Optional.empty();

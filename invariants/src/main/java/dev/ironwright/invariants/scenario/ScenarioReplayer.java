@@ -109,6 +109,10 @@ public final class ScenarioReplayer {
 
         ReplayResult run() {
             var startStates = matchingInitialStates();
+            var invalidStart = findInvalidStartLine(startStates);
+            if (invalidStart.isPresent()) {
+                return buildResult(Optional.empty(), invalidStart);
+            }
             if (startStates.size() != 1) {
                 return buildResult(Optional.empty(), Optional.of(startSelectionError(startStates)));
             }
@@ -197,6 +201,26 @@ public final class ScenarioReplayer {
                             .filter(it -> conditions.failureMessage(it).isEmpty());
             return (stepper.initialChoices().areMany() ? matches.distinct().limit(2) : matches)
                     .toList();
+        }
+
+        private Optional<ReplayResult.EarlyStop> findInvalidStartLine(List<GlobalState> matches) {
+            for (var line : scenario.lines()) {
+                if (line instanceof ScenarioLine.StartLine start) {
+                    var problem =
+                            matches.stream()
+                                    .findFirst()
+                                    .or(() -> stepper.initialCandidates(_ -> true).findFirst())
+                                    .flatMap(it ->
+                                            stepResolver
+                                                    .conditions()
+                                                    .findProblem(start.assertion(), it));
+                    if (problem.isPresent()) {
+                        return problem.map(
+                                it -> new ReplayResult.EarlyStop(0, line, it, List.of()));
+                    }
+                }
+            }
+            return Optional.empty();
         }
 
         private ReplayResult.EarlyStop startSelectionError(List<GlobalState> startStates) {

@@ -6,6 +6,7 @@ import dev.ironwright.protocols.Ghosts;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -18,8 +19,7 @@ import java.util.regex.Pattern;
 /// them.
 final class StatePathResolver {
 
-    private static final Pattern PATH_SEGMENT_PATTERN =
-            Pattern.compile("\\.([^.\\[]+)|\\[([^\\]]*)\\]");
+    static final Pattern PATH_SEGMENT_PATTERN = Pattern.compile("\\.([^.\\[]+)|\\[([^\\]]*)\\]");
 
     private final GlobalState state;
 
@@ -36,18 +36,13 @@ final class StatePathResolver {
             }
         }
 
-        /// @param isPermanent whether the path resolves in no other state either
-        record Unresolved(String reason, boolean isPermanent) implements PathResolution {
-            Unresolved(String reason) {
-                this(reason, false);
-            }
-        }
+        record Unresolved(String reason) implements PathResolution {}
     }
 
     /// Returns the failure message of a condition, or empty if it holds.
     Optional<String> failureMessage(FieldCondition condition) {
         return switch (resolvePath(condition.fieldPath())) {
-            case PathResolution.Unresolved(var reason, var _) -> Optional.of(reason);
+            case PathResolution.Unresolved(var reason) -> Optional.of(reason);
             case PathResolution.ResolvedValue(var value, var _) ->
                     conditionHolds(condition, value)
                             ? Optional.empty()
@@ -56,52 +51,6 @@ final class StatePathResolver {
                                             + " is "
                                             + ValuePattern.exactPatternOf(value));
         };
-    }
-
-    Optional<String> unknownName(FieldCondition condition) {
-        var expected = condition.expectedValue();
-        return switch (resolvePath(condition.fieldPath())) {
-            case PathResolution.Unresolved(var reason, var isPermanent) ->
-                    Optional.of(reason).filter(_ -> isPermanent);
-            case PathResolution.ResolvedValue(Enum<?> value, Class<?> type)
-                    when type.isEnum() && !expected.toString().contains(".") -> {
-                var constants = List.of(value.getDeclaringClass().getEnumConstants());
-                yield constants.stream().anyMatch(expected::matches)
-                        ? Optional.empty()
-                        : Optional.of(
-                                "%s is never %s; use one of %s"
-                                        .formatted(condition.fieldPath(), expected, constants));
-            }
-            case PathResolution.ResolvedValue(var value, Class<?> type)
-                    when type.isSealed()
-                            && expected instanceof ValuePattern.WordPattern(var word)
-                            && word.matches("\\p{Lu}\\w*")
-                            && !expected.matches(value)
-                            && !caseNames(type).contains(word) ->
-                    Optional.of(
-                            "%s is never %s; use one of %s, or quote the text"
-                                    .formatted(condition.fieldPath(), word, caseNames(type)));
-            case PathResolution.ResolvedValue(Number _, var _)
-                    when expected instanceof ValuePattern.WordPattern(var operand)
-                            && Character.isLetter(operand.charAt(0))
-                            && resolvePath(operand)
-                                    instanceof
-                                    PathResolution.Unresolved(var reason, var isPermanent)
-                            && isPermanent ->
-                    Optional.of(reason);
-            case PathResolution.ResolvedValue _ -> Optional.empty();
-        };
-    }
-
-    private static List<String> caseNames(Class<?> type) {
-        if (type.isEnum()) {
-            return Arrays.stream(type.getEnumConstants()).map(Object::toString).toList();
-        }
-        return type.isSealed()
-                ? Arrays.stream(type.getPermittedSubclasses())
-                        .flatMap(it -> caseNames(it).stream())
-                        .toList()
-                : List.of(type.getSimpleName());
     }
 
     /// Grades the answer to a question. The answer must be a literal value, not another path.
@@ -134,7 +83,7 @@ final class StatePathResolver {
             case HAS -> containsMatch(condition.expectedValue(), value);
             case HAS_NO -> !containsMatch(condition.expectedValue(), value);
             case AT_MOST, AT_LEAST, LESS, MORE ->
-                    compareNumerically(value, condition.expectedValue())
+                    compareWithOperand(value, condition.expectedValue())
                             .filter(comparisonResult ->
                                     satisfiesOperator(condition.operator(), comparisonResult))
                             .isPresent();
@@ -145,32 +94,76 @@ final class StatePathResolver {
     /// `replica0.log`, the value is also compared with that field of the current state.
     private boolean matchesValue(ValuePattern pattern, Object value) {
         return pattern.matches(value)
-                || pattern instanceof ValuePattern.WordPattern(var path)
-                        && path.contains(".")
-                        && resolvePath(path)
-                                instanceof PathResolution.ResolvedValue(var referencedValue, var _)
-                        && unwrapOptional(value).equals(unwrapOptional(referencedValue));
+                || referencedValue(pattern)
+                        .filter(other ->
+                                other.equals(unwrapOptional(value))
+                                        || compare(value, other).equals(Optional.of(0)))
+                        .isPresent();
     }
 
-    private static boolean containsMatch(ValuePattern pattern, Object value) {
+    private Optional<Object> referencedValue(ValuePattern pattern) {
+        return pattern instanceof ValuePattern.WordPattern(var path)
+                        && mayBePath(path)
+                        && resolvePath(path) instanceof PathResolution.ResolvedValue(var it, var _)
+                ? Optional.of(unwrapOptional(it))
+                : Optional.empty();
+    }
+
+    /// Returns true if a word on the right of a comparison may be a path. A host's name is a value.
+    static boolean mayBePath(String word) {
+        return word.equals("shared") || !rootOf(word).equals(word);
+    }
+
+    static String rootOf(String path) {
+        return path.split("[.\\[]", 2)[0];
+    }
+
+    private boolean containsMatch(ValuePattern pattern, Object value) {
+        Collection<?> contents =
+                switch (unwrapOptional(value)) {
+                    case Collection<?> elements -> elements;
+                    case Map<?, ?> map -> map.keySet();
+                    default -> List.of();
+                };
+        return contents.stream().anyMatch(it -> matchesValue(pattern, it));
+    }
+
+    private Optional<Integer> compareWithOperand(Object value, ValuePattern operand) {
+        return referencedValue(operand)
+                .or(() -> constantLike(unwrapOptional(value), operand))
+                .flatMap(it -> compare(value, it));
+    }
+
+    private static Optional<?> constantLike(Object value, ValuePattern operand) {
+        return value instanceof Enum<?> constant
+                ? Arrays.stream(constant.getDeclaringClass().getEnumConstants())
+                        .filter(operand::matches)
+                        .findFirst()
+                : parseNumber(operand.toString());
+    }
+
+    /// Compares two numbers by value, or two constants of an enum by their order of declaration.
+    @SuppressWarnings("EnumOrdinal") // The enum is unknown, so compareTo is not available.
+    private static Optional<Integer> compare(Object value, Object other) {
         return switch (unwrapOptional(value)) {
-            case Collection<?> elements -> elements.stream().anyMatch(pattern::matches);
-            case Map<?, ?> map -> map.keySet().stream().anyMatch(pattern::matches);
-            default -> false;
+            case Enum<?> first
+                    when other instanceof Enum<?> second
+                            && first.getDeclaringClass() == second.getDeclaringClass() ->
+                    Optional.of(Integer.compare(first.ordinal(), second.ordinal()));
+            case Number first when other instanceof Number second ->
+                    parseNumber(first.toString())
+                            .flatMap(it -> parseNumber(second.toString()).map(it::compareTo))
+                            .or(() ->
+                                    Optional.of(
+                                            Double.compare(
+                                                    first.doubleValue(), second.doubleValue())));
+            default -> Optional.empty();
         };
     }
 
-    private Optional<Integer> compareNumerically(Object value, ValuePattern pattern) {
-        if (!(unwrapOptional(value) instanceof Number number)
-                || !(pattern instanceof ValuePattern.WordPattern(var text))) {
-            return Optional.empty();
-        }
-        var operandText =
-                resolvePath(text) instanceof PathResolution.ResolvedValue(var resolvedValue, var _)
-                        ? unwrapOptional(resolvedValue).toString()
-                        : text;
+    static Optional<BigDecimal> parseNumber(String text) {
         try {
-            return Optional.of(Long.compare(number.longValue(), Long.parseLong(operandText)));
+            return Optional.of(new BigDecimal(text));
         } catch (NumberFormatException _) {
             return Optional.empty();
         }
@@ -187,7 +180,7 @@ final class StatePathResolver {
     }
 
     private PathResolution resolvePath(String path) {
-        var rootNameEnd = path.split("[.\\[]", 2)[0].length();
+        var rootNameEnd = rootOf(path).length();
         var resolution = resolveRoot(path.substring(0, rootNameEnd));
         var segmentMatcher = PATH_SEGMENT_PATTERN.matcher(path).region(rootNameEnd, path.length());
         while (segmentMatcher.lookingAt()
@@ -234,8 +227,7 @@ final class StatePathResolver {
                 "there is no %s in the state; use one of %s"
                         .formatted(
                                 rootName,
-                                state.hosts().stream().map(hostState -> hostState.id()).toList()),
-                true);
+                                state.hosts().stream().map(hostState -> hostState.id()).toList()));
     }
 
     private static Object unwrapOptional(Object value) {
@@ -264,29 +256,23 @@ final class StatePathResolver {
                                             "there is no ghost %s; use one of %s"
                                                     .formatted(
                                                             memberName, ghosts.byName().keySet())));
-            case Record record -> resolveRecordMember(record, type, memberName);
+            case Record record -> resolveRecordMember(record, memberName);
             default ->
                     new PathResolution.Unresolved(
                             "there is no %s in %s"
-                                    .formatted(memberName, ValuePattern.exactPatternOf(value)),
-                            value instanceof Collection<?> && !memberName.equals("last"));
+                                    .formatted(memberName, ValuePattern.exactPatternOf(value)));
         };
     }
 
-    private static PathResolution resolveRecordMember(Record record, Type type, String memberName) {
-        // In another state, the value may be another case of an interface, which has the member.
-        boolean isOnlyCase =
-                type.equals(record.getClass())
-                        && Arrays.stream(record.getClass().getInterfaces())
-                                .noneMatch(Class::isSealed);
+    private static PathResolution resolveRecordMember(Record record, String memberName) {
         return ValuePatternMatcher.componentValue(record, memberName)
                 .or(() ->
-                        findAccessorMethod(record, memberName)
+                        findAccessorMethod(record.getClass(), memberName)
                                 .map(method -> invoke(method, record)))
                 .<PathResolution>map(value ->
                         new PathResolution.ResolvedValue(
                                 value,
-                                findAccessorMethod(record, memberName)
+                                findAccessorMethod(record.getClass(), memberName)
                                         .orElseThrow()
                                         .getGenericReturnType()))
                 .orElseGet(() ->
@@ -295,8 +281,7 @@ final class StatePathResolver {
                                         .formatted(
                                                 memberName,
                                                 record.getClass().getSimpleName(),
-                                                fieldNames(record)),
-                                isOnlyCase));
+                                                fieldNames(record))));
     }
 
     private static List<String> fieldNames(Record record) {
@@ -305,8 +290,8 @@ final class StatePathResolver {
                 .toList();
     }
 
-    private static Optional<Method> findAccessorMethod(Record record, String memberName) {
-        return Arrays.stream(record.getClass().getDeclaredMethods())
+    static Optional<Method> findAccessorMethod(Class<?> record, String memberName) {
+        return Arrays.stream(record.getDeclaredMethods())
                 .filter(method ->
                         method.getName().equals(memberName) && method.getParameterCount() == 0)
                 .filter(method -> method.getReturnType() != void.class)
@@ -316,7 +301,7 @@ final class StatePathResolver {
     private static Object invoke(Method method, Record record) {
         try {
             method.setAccessible(true);
-            return method.invoke(record);
+            return Objects.requireNonNullElse(method.invoke(record), ValuePatternMatcher.NULL);
         } catch (ReflectiveOperationException e) {
             var cause = Objects.requireNonNullElse(e.getCause(), e);
             throw new IllegalArgumentException(

@@ -24,11 +24,17 @@ final class StepPatternResolver {
     private final Instance modelInstance;
     private final SuccessorGenerator stepper;
     private final StepPatternWriter stepPatternWriter;
+    private final ConditionChecker conditions;
 
     StepPatternResolver(Instance modelInstance, SuccessorGenerator stepper) {
         this.modelInstance = modelInstance;
         this.stepper = stepper;
         stepPatternWriter = new StepPatternWriter(modelInstance);
+        conditions = new ConditionChecker(modelInstance);
+    }
+
+    ConditionChecker conditions() {
+        return conditions;
     }
 
     /// The result of matching a scenario's step against the enabled transitions.
@@ -61,7 +67,10 @@ final class StepPatternResolver {
                         .distinct()
                         .toList();
         if (matchingTransitions.size() == 1) {
-            return new StepResolution.UniqueMatch(matchingTransitions.getFirst());
+            var transition = matchingTransitions.getFirst();
+            return findProblemInPostconditions(stepPattern, transition.after())
+                    .<StepResolution>map(StepResolution.NoUniqueMatch::withoutSuggestions)
+                    .orElseGet(() -> new StepResolution.UniqueMatch(transition));
         }
         return matchingTransitions.isEmpty()
                 ? new StepResolution.NoUniqueMatch(
@@ -71,6 +80,21 @@ final class StepPatternResolver {
                         "the line matches %s steps, so it needs more detail"
                                 .formatted(matchingTransitions.size()),
                         formatSuggestions(matchingTransitions, enabledTransitions));
+    }
+
+    /// A negated postcondition that does not fit the model's types is true of every step.
+    private Optional<String> findProblemInPostconditions(StepPattern step, GlobalState after) {
+        if (step instanceof StepPattern.ActionStep action) {
+            for (var postcondition : action.postconditions()) {
+                if (postcondition instanceof StepPattern.Postcondition.StateCondition(var it)) {
+                    var problem = conditions.findProblem(new Assertion.FieldComparison(it), after);
+                    if (problem.isPresent()) {
+                        return problem;
+                    }
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /// Returns the reasons why the steps that match a pattern are disabled.

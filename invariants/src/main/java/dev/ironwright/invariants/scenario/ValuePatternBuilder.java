@@ -5,6 +5,8 @@ import dev.ironwright.invariants.scenario.ValuePattern.FieldPattern;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.model.Records;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -18,8 +20,9 @@ final class ValuePatternBuilder {
 
     private ValuePatternBuilder() {}
 
-    static ValuePattern toPattern(Object value) {
+    static ValuePattern toPattern(@Nullable Object value) {
         return switch (value) {
+            case null -> toPattern(ValuePatternMatcher.NULL);
             case Optional<?> optional ->
                     optional.map(presentValue -> toPattern(presentValue))
                             .orElseGet(() ->

@@ -4,13 +4,13 @@ import dev.ironwright.invariants.scenario.ValuePattern.EntryPattern;
 import dev.ironwright.invariants.scenario.ValuePattern.FieldPattern;
 import dev.ironwright.protocols.model.Records;
 
-import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -20,6 +20,16 @@ import java.util.Set;
 record ValuePatternMatcher(boolean requiresAllFields) {
 
     static final String NONE_KEYWORD = "none";
+
+    /// Stands for the value of a field that is null.
+    static final Object NULL = new NullValue();
+
+    private record NullValue() {
+        @Override
+        public String toString() {
+            return "null";
+        }
+    }
 
     /// Fields that a pattern omits match anything.
     static final ValuePatternMatcher PARTIAL_MATCHER = new ValuePatternMatcher(false);
@@ -101,7 +111,7 @@ record ValuePatternMatcher(boolean requiresAllFields) {
         return Records.components(record.getClass()).stream()
                 .filter(component -> component.getName().equals(componentName))
                 .findFirst()
-                .map((RecordComponent component) -> Records.get(component, record));
+                .map(it -> Objects.requireNonNullElse(Records.get(it, record), NULL));
     }
 
     private boolean matchesInOrder(List<ValuePattern> patterns, List<?> values) {

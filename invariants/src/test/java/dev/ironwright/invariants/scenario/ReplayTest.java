@@ -93,7 +93,7 @@ class ReplayTest {
                     """
                     sender0.sent == 2                     | sender0.sent is 1
                     sender0.sent > 1                      | sender0.sent is 1
-                    sender0.count == 1                    | there is no count in Sender; use one of [sent, eager]
+                    sender0.count == 1                    | there is no count in sender0; use one of [sent, eager]
                     sender7.sent == 1                     | there is no sender7 in the state
                     porter0.taken[0].weight == 1          | there is no [0] in []
                     porter0.known has sender0             | porter0.known is {}

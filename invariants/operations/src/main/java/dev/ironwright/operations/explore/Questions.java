@@ -4,10 +4,9 @@ import com.google.common.base.Splitter;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.scenario.Assertion;
-import dev.ironwright.invariants.scenario.PacketPattern;
+import dev.ironwright.invariants.scenario.ConditionChecker;
 import dev.ironwright.invariants.scenario.ScenarioLine;
 import dev.ironwright.invariants.scenario.ScenarioSyntaxException;
-import dev.ironwright.invariants.scenario.ValuePattern;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
@@ -33,12 +32,12 @@ public final class Questions {
     /// @param description the first paragraph of its doc comment, or an empty string
     public record Suggestion(Question question, String name, String description) {}
 
-    private final Loaded loaded;
+    private final ConditionChecker conditions;
     private final Instance instance;
     private final List<Suggestion> suggestions = new ArrayList<>();
 
     public Questions(Loaded loaded, Instance instance) {
-        this.loaded = loaded;
+        conditions = new ConditionChecker(instance);
         this.instance = instance;
         var claims = instance.model().claims();
         claims.stream()
@@ -101,7 +100,7 @@ public final class Questions {
             return violation(text.strip());
         }
         var condition = parseCondition(text);
-        var problem = condition.flatMap(it -> findProblem(it, state));
+        var problem = condition.flatMap(it -> conditions.findProblem(it, state));
         if (condition.isPresent() && problem.isEmpty()) {
             return new Question.Condition(condition.get());
         }
@@ -136,45 +135,6 @@ public final class Questions {
         } catch (ScenarioSyntaxException _) {
             return Optional.empty();
         }
-    }
-
-    /// Finds a misspelled name, which would otherwise be answered with a misleading "No".
-    private Optional<String> findProblem(Assertion.StateAssertion assertion, GlobalState state) {
-        return switch (assertion) {
-            case Assertion.FieldComparison(var condition) -> condition.unknownName(state);
-            case Assertion.Conjunction(var conjuncts) ->
-                    conjuncts.stream().flatMap(it -> findProblem(it, state).stream()).findFirst();
-            case Assertion.PacketInFlight(var pattern) -> findProblem(pattern);
-            case Assertion.NoPacketInFlight(var pattern) -> findProblem(pattern);
-        };
-    }
-
-    private Optional<String> findProblem(PacketPattern pattern) {
-        var hosts = instance.hosts().stream().map(Object::toString).toList();
-        var typeName =
-                pattern.message()
-                        .flatMap(message ->
-                                switch (message) {
-                                    case ValuePattern.WordPattern(var word) -> Optional.of(word);
-                                    case ValuePattern.RecordPattern(var name, var _) -> name;
-                                    default -> Optional.<String>empty();
-                                });
-        return Stream.concat(pattern.source().stream(), pattern.destination().stream())
-                .filter(it -> !hosts.contains(it))
-                .findFirst()
-                .map(it -> "there is no host %s; use one of %s".formatted(it, hosts))
-                .or(() ->
-                        typeName.filter(this::isMissingFromSources)
-                                .map(it ->
-                                        "there is no message %s; use the name of its record"
-                                                .formatted(it)));
-    }
-
-    /// A model does not list its messages, but its sources must name each one that it sends.
-    private boolean isMissingFromSources(String name) {
-        var files = loaded.sources().files();
-        var word = Pattern.compile("\\b" + Pattern.quote(name) + "\\b");
-        return !files.isEmpty() && files.stream().noneMatch(it -> word.matcher(it.text()).find());
     }
 
     /// Returns the question whether a goal can be met.
