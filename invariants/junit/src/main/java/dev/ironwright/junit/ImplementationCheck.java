@@ -11,6 +11,7 @@ import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.ProtocolClass;
 import dev.ironwright.protocols.loader.internal.source.InputFileKind;
+import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
@@ -27,10 +28,12 @@ import org.opentest4j.AssertionFailedError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Callable;
 
 /// Tests an implementation against a model, through a [Driver].
@@ -44,6 +47,8 @@ import java.util.concurrent.Callable;
 /// The check explores the model, and runs executions that cover each host's transitions,
 /// including faults. After every step, the observed values must match an outcome that the model
 /// allows. A divergence is shrunk, and its trace is written to `target/ironwright`.
+///
+/// The check fails if an action has no covered transition, unless you [accept][#acceptUntested] it.
 ///
 /// Only steps that the model enables are tested. Use [ProtocolCheck] to check the model's claims.
 ///
@@ -65,6 +70,7 @@ public final class ImplementationCheck<B extends Record> {
     private final B bounds;
     private final Driver.Factory<B> factory;
     private final List<Walks> walks = new ArrayList<>();
+    private final Set<String> acceptedActions = new HashSet<>();
     private long seed;
     private int maxStates = 20_000;
 
@@ -104,15 +110,25 @@ public final class ImplementationCheck<B extends Record> {
         return this;
     }
 
+    /// Lets the check pass although no transition of these actions is covered.
+    ///
+    /// @param actionNames the simple names of the actions' records
+    public ImplementationCheck<B> acceptUntested(String... actionNames) {
+        acceptedActions.addAll(List.of(actionNames));
+        return this;
+    }
+
     /// Runs the executions, and prints and returns their coverage.
     ///
-    /// @throws AssertionFailedError if the implementation diverges or throws an exception, or if
-    ///   the driver fails or never observes a change
+    /// @throws AssertionFailedError if the implementation diverges or throws an exception, if the
+    ///   driver fails or never observes a change, or if an action is never covered
     public Coverage run() {
         var coverage = new CoverageRecorder();
         var lines = new ArrayList<String>();
+        List<String> actionNames;
         try {
             var instance = instantiate(bounds);
+            actionNames = instance.model().actions().stream().map(ActionType::name).toList();
             new TestGenerator(instance, starter(instance), coverage).coverTransitions(maxStates);
             lines.add(describe(instance) + ": no divergence.");
             var random = new Random(seed);
@@ -131,13 +147,28 @@ public final class ImplementationCheck<B extends Record> {
         }
         coverage.requireObservedEffect();
         lines.addAll(1, coverage.reportLines());
+        var untested = actionNames.stream().filter(it -> !coverage.isCovered(it)).toList();
+        coverage.describeUntested(untested).forEach(it -> lines.add("In doubt: " + it));
         var report = String.join("\n", lines);
         System.err.println(report);
+        requireAccepted(untested, coverage);
         return new Coverage(
                 coverage.coveredCount(),
                 coverage.transitionCount(),
                 coverage.isExhaustive(),
                 report);
+    }
+
+    /// Actions are accepted by name, so that accepting one does not hide a later gap.
+    private void requireAccepted(List<String> untested, CoverageRecorder coverage) {
+        var names = untested.stream().filter(it -> !acceptedActions.contains(it)).toList();
+        if (!names.isEmpty()) {
+            throw new AssertionFailedError(
+                    "In doubt: %s\nTo accept the result as it is, add acceptUntested(\"%s\")."
+                            .formatted(
+                                    String.join("\nIn doubt: ", coverage.describeUntested(names)),
+                                    String.join("\", \"", names)));
+        }
     }
 
     /// Replays the steps of a saved divergence or counterexample (an `.itf.json` file) on the

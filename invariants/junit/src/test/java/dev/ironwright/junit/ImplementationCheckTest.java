@@ -178,8 +178,9 @@ class ImplementationCheckTest {
 
     @Test
     void keepsAllCandidatesOfAnUnobservedChoice() {
+        assertFails(check(Behaviour.HIDES_VALUE)::run, "Raise", "Return more fields");
         assertContains(
-                check(Behaviour.HIDES_VALUE).run().report(),
+                check(Behaviour.HIDES_VALUE).acceptUntested("Raise").run().report(),
                 "Raise 0/",
                 "Not compared: host0.value, host1.value, sent packets.");
     }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /// Records the transitions and fields that passing executions tested, and describes the gaps.
 public final class CoverageRecorder {
@@ -28,6 +29,8 @@ public final class CoverageRecorder {
     private final Set<String> modelFields = new TreeSet<>();
     private final Set<String> observedFields = new HashSet<>();
     private final Map<String, Boolean> hasEffectByKind = new TreeMap<>();
+    private final Set<String> attemptedKinds = new HashSet<>();
+    private final Set<String> coveredKinds = new HashSet<>();
     private boolean isExhaustive;
     private boolean comparesPackets;
     private boolean isNondeterministic;
@@ -74,7 +77,9 @@ public final class CoverageRecorder {
                                     .containsAll(observation.fieldsByOwner().entrySet());
             latest.putAll(observation.fieldsByOwner());
             possible.forEach(it -> recordEffect(it.step(), hasEffect));
+            possible.forEach(it -> attemptedKinds.add(kindOf(it.step())));
             if (possible.size() == 1) {
+                coveredKinds.add(kindOf(possible.iterator().next().step()));
                 missing.remove(possible.iterator().next());
             }
         }
@@ -114,6 +119,42 @@ public final class CoverageRecorder {
                             : "No step changed anything that the driver observes. Return fields"
                                     + " that change from Driver.observe.");
         }
+    }
+
+    /// Describes actions that are not [covered][#isCovered], in one text for each cause, with its
+    /// remedy.
+    public List<String> describeUntested(List<String> actionNames) {
+        return actionNames.stream()
+                .collect(Collectors.groupingBy(this::remedyFor, TreeMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .map(it ->
+                        "no transition of %s was covered, %s"
+                                .formatted(String.join(", ", it.getValue()), it.getKey()))
+                .toList();
+    }
+
+    /// Returns true if an execution or a walk has covered a transition of the action.
+    public boolean isCovered(String actionName) {
+        return coveredKinds.contains(actionName);
+    }
+
+    private String remedyFor(String actionName) {
+        if (attemptedKinds.contains(actionName)) {
+            return "because the driver cannot tell which one was taken. Return more fields from"
+                    + " Driver.observe, or the packets from Driver.takeSent.";
+        }
+        if (targets.stream().anyMatch(it -> kindOf(it.step()).equals(actionName))) {
+            return "because no execution was seen to reach a state that enables one. If an outcome"
+                    + " of a oneOf leads there, such as a timeout, make that choice a parameter of"
+                    + " its action, so that the driver can produce it, and observe the fields that"
+                    + " it changes.";
+        }
+        return isExhaustive
+                ? "because the model enables none within these bounds. Raise the bounds, or add"
+                        + " walks at larger ones."
+                : "because the exploration stopped before it found one. Raise maxStates, lower"
+                        + " the bounds, or add longer walks.";
     }
 
     void requireObservations() {
