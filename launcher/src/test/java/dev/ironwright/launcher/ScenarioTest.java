@@ -93,8 +93,19 @@ class ScenarioTest {
         var kept = Run.of("scenario", stopped, "--until", "host1.held == true");
         assertEquals(18, kept.exit());
         assertTrue(
-                kept.out().replaceAll("\\s+", " ").contains("while the injected faults last"),
+                kept.out()
+                        .contains(
+                                "Not while host1 is stopped. Yes, 1 step after it resumes:\n"
+                                        + "  host1: Accept"),
                 kept.out());
+        var way =
+                Run.of("scenario", stopped, "--until", "host1.held == true", "--format", "json")
+                        .json()
+                        .getAsJsonObject("way");
+        assertFalse(way.get("found").getAsBoolean());
+        assertEquals(0, way.getAsJsonArray("steps").size());
+        assertTrue(way.getAsJsonObject("withoutFaults").get("found").getAsBoolean());
+        assertEquals(1, way.getAsJsonObject("withoutFaults").getAsJsonArray("steps").size());
         var whole = folder.resolve("whole.scenario");
         var ignored =
                 Run.of(
@@ -110,11 +121,22 @@ class ScenarioTest {
     }
 
     @Test
+    void negativeAnswerSaysThatTheFaultsDoNotMatter() throws IOException {
+        var stopped = file(STORY + "#@ stopped host1\n");
+        var run =
+                Run.of("scenario", stopped, "--until", "host0.held == true and host1.held == true");
+        assertEquals(18, run.exit());
+        assertTrue(run.out().contains("No, even without the faults"), run.out());
+    }
+
+    @Test
     void negativeAnswerNamesTheBoundsAndTheOneToRaise() throws IOException {
         var alone = file("Alone\nmodel: raft\n#@ stopped server1\n#@ stopped server2\n");
-        var run = Run.of("scenario", alone, "--until", "server0.term == 3");
+        var run = Run.of("scenario", alone, "--until", "server0.term == 3", "--max-states", "500");
         assertEquals(18, run.exit());
-        assertTrue(run.out().contains("No, with terms ≤ 2, entries ≤ 2"), run.out());
+        var text = run.out().replaceAll("\\s+", " ");
+        assertTrue(text.contains("are stopped. After they resume: Not found in"), text);
+        assertTrue(text.contains("complete, with terms ≤ 2, entries ≤ 2"), text);
         assertTrue(run.out().contains("--set terms=3"), run.out());
         assertEquals(
                 0,

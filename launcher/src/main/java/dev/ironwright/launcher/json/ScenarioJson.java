@@ -75,12 +75,40 @@ public record ScenarioJson(
     /// @param found This is true if the search found a continuation.
     /// @param complete This is true if the search explored all states without finding one.
     /// @param steps These are the steps of the continuation, in the syntax of a scenario file.
-    record ContinuationJson(boolean found, boolean complete, List<String> steps) {}
+    /// @param withoutFaults If a complete search under injected faults found nothing, this is the
+    ///     result of a second search without them.
+    record ContinuationJson(
+            boolean found,
+            boolean complete,
+            List<String> steps,
+            @Nullable SecondSearchJson withoutFaults) {
+
+        static ContinuationJson of(Answer answer, List<String> steps) {
+            return new ContinuationJson(
+                    answer instanceof Answer.Yes,
+                    answer instanceof Answer.No,
+                    answer instanceof Answer.Yes ? steps : List.of(),
+                    answer.secondAnswer()
+                            .map(it ->
+                                    new SecondSearchJson(
+                                            it instanceof Answer.Yes,
+                                            it instanceof Answer.No,
+                                            steps))
+                            .orElse(null));
+        }
+    }
+
+    /// The result of a search that ends the scenario's faults first.
+    ///
+    /// @param found This is true if the search found a continuation.
+    /// @param complete This is true if the search explored all states without finding one.
+    /// @param steps These are the steps of the continuation, in the syntax of a scenario file.
+    record SecondSearchJson(boolean found, boolean complete, List<String> steps) {}
 
     /// Converts the result of a replay.
     ///
     /// @param answer the answer to the question about the last state, if one was asked
-    /// @param continuation the lines of that answer
+    /// @param continuation the lines of that answer, or of its search without faults
     /// @param trace all steps, in the Informal Trace Format
     public static ScenarioJson of(
             ReplayResult replayResult,
@@ -101,12 +129,7 @@ public record ScenarioJson(
                         replayResult.notes(), it -> new NoteJson(it.stepCount(), it.line().text())),
                 Json.mapToList(replayResult.checkResults(), ScenarioJson::assertionResultJson),
                 List.copyOf(replayResult.failureMessages()),
-                answer.map(it ->
-                                new ContinuationJson(
-                                        it instanceof Answer.Yes,
-                                        it instanceof Answer.No,
-                                        stepLines(continuation)))
-                        .orElse(null),
+                answer.map(it -> ContinuationJson.of(it, stepLines(continuation))).orElse(null),
                 trace.orElse(null),
                 Json.mapToList(replayResult.questions(), ScenarioJson::questionJson));
     }

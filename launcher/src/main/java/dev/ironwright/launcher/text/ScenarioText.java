@@ -267,6 +267,14 @@ public final class ScenarioText {
         lines.addAll(wrap(styledText, "  "));
         continuation.forEach(line -> lines.add("  " + line));
         if (answer instanceof Answer.No no) {
+            if (no.secondAnswer().filter(it -> !(it instanceof Answer.No)).isPresent()) {
+                lines.addAll(
+                        wrap(
+                                "The search under the faults was complete"
+                                        + no.extent()
+                                        + ". To search only without them, add --ignore-faults.",
+                                "  "));
+            }
             no.widerScope().ifPresent(scope -> lines.addAll(wrap(adviceFor(scope), "  ")));
         }
         return lines;

@@ -153,8 +153,7 @@ public final class RunActions {
             notices.showInformation(SEARCH_DISABLED_MESSAGE);
         } else if (workbench.searchRun().isRunning().get()) {
             notices.showInformation("A search is already running. Stop it first.");
-        } else if (explore.ask().keepsCurrentFaults()
-                && !explore.presentationModeProperty().get()) {
+        } else if (explore.ask().hasFaults() && !explore.presentationModeProperty().get()) {
             // A check would let stopped hosts act.
             explore.ask().askForAnyViolation();
         } else if (explore.mayStartUnreachable()) {

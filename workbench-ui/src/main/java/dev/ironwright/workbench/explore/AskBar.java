@@ -10,10 +10,10 @@ import dev.ironwright.workbench.explore.AskViewModel.Status;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
-import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /// The line in which the user asks what can happen after the current state, and reads the answer.
@@ -34,29 +34,23 @@ final class AskBar extends HBox {
         var field = new QuestionField(viewModel);
         field.prefWidthProperty().bind(widthProperty().multiply(0.26));
         field.setMinWidth(USE_PREF_SIZE);
-        var keepsFaults = new CheckBox("Keep faults");
-        keepsFaults.setId("keep-faults");
-        keepsFaults.setMinWidth(USE_PREF_SIZE);
-        keepsFaults.selectedProperty().bindBidirectional(viewModel.keepsFaultsProperty());
-        Buttons.setHelpText(keepsFaults, "Keep the stops, partitions and drops of this state");
         answerLabel.setId("answer");
         answerLabel.setMinWidth(0);
+        answerLabel.setWrapText(true);
         Buttons.showHelpOnHover(answerLabel);
         links.setAlignment(Pos.CENTER_LEFT);
         links.setMinWidth(USE_PREF_SIZE);
-        getChildren().addAll(prompt, field, keepsFaults, answerLabel, links);
+        getChildren().addAll(prompt, field, answerLabel, links);
         viewModel.statusProperty().subscribe(this::showStatus);
         var isShownInPresentation = viewModel.shownInPresentationProperty();
         Runnable updateVisibility =
-                () -> {
-                    Panes.setShown(keepsFaults, viewModel.hasFaults());
-                    Panes.setShown(
-                            this,
-                            explore.explorationTree().isPresent()
-                                    && !explore.isSearchDisabled()
-                                    && (!explore.presentationModeProperty().get()
-                                            || isShownInPresentation.get()));
-                };
+                () ->
+                        Panes.setShown(
+                                this,
+                                explore.explorationTree().isPresent()
+                                        && !explore.isSearchDisabled()
+                                        && (!explore.presentationModeProperty().get()
+                                                || isShownInPresentation.get()));
         List.<ObservableValue<?>>of(
                         explore.positionChangeCountProperty(),
                         explore.presentationModeProperty(),
@@ -106,17 +100,17 @@ final class AskBar extends HBox {
     }
 
     private Button[] linksOf(Answer answer) {
+        var buttons = new ArrayList<Button>();
         if (!answer.steps().isEmpty()) {
-            return new Button[] {
-                link("Play", "play-answer", viewModel::play),
-                link("Go there", "end-of-answer", viewModel::goToEnd)
-            };
+            buttons.add(link("Play", "play-answer", viewModel::play));
+            buttons.add(link("Go there", "end-of-answer", viewModel::goToEnd));
         }
-        return answer instanceof Answer.No no
-                ? no.widerScope().stream()
-                        .map(it -> link(labelOf(it), "widen-question", viewModel::widen))
-                        .toArray(Button[]::new)
-                : new Button[0];
+        if (answer instanceof Answer.No no) {
+            no.widerScope()
+                    .ifPresent(it ->
+                            buttons.add(link(labelOf(it), "widen-question", viewModel::widen)));
+        }
+        return buttons.toArray(Button[]::new);
     }
 
     private static String labelOf(SearchScope scope) {

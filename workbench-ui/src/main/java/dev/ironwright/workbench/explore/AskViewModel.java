@@ -49,9 +49,7 @@ public final class AskViewModel {
         /// A search has ended.
         ///
         /// @param faults the faults of the state when the question was asked
-        /// @param endsFaults whether the search ignored them
-        record Answered(
-                Question question, Answer answer, UserInterventions faults, boolean endsFaults)
+        record Answered(Question question, Answer answer, UserInterventions faults)
                 implements Status {}
 
         /// An answer that may be outdated, because it was read from a file, or because the model
@@ -66,7 +64,6 @@ public final class AskViewModel {
     private final BooleanProperty isShownInPresentation = new SimpleBooleanProperty();
     private final BackgroundJob<Progress.Snapshot> searchJob;
     private final StringProperty text = new SimpleStringProperty("");
-    private final BooleanProperty keepsFaults = new SimpleBooleanProperty(true);
     private final ReadOnlyObjectWrapper<Status> status =
             new ReadOnlyObjectWrapper<>(new Status.Unasked());
     private final Map<ExplorationNode, Map<String, Status.Answered>> answers =
@@ -78,7 +75,6 @@ public final class AskViewModel {
         this.explore = explore;
         searchJob = new BackgroundJob<>(threads);
         text.subscribe(this::refresh);
-        keepsFaults.subscribe(this::refresh);
     }
 
     /// The question, as the user has written it.
@@ -86,21 +82,12 @@ public final class AskViewModel {
         return text;
     }
 
-    /// Whether a search keeps the stops, partitions and drops of its state.
-    public BooleanProperty keepsFaultsProperty() {
-        return keepsFaults;
-    }
-
     public ReadOnlyObjectProperty<Status> statusProperty() {
         return status.getReadOnlyProperty();
     }
 
-    /// Returns true if the current state has faults that a search must keep.
-    public boolean keepsCurrentFaults() {
-        return hasFaults() && keepsFaults.get();
-    }
-
-    boolean hasFaults() {
+    /// Returns true if a stop, a network fault or a drop is in effect in the current state.
+    public boolean hasFaults() {
         return currentNode().filter(it -> positionOf(it).hasFaults()).isPresent();
     }
 
@@ -176,8 +163,7 @@ public final class AskViewModel {
         var session = explore.sessionProperty().get().orElseThrow();
         var node = session.tree().currentNode();
         var faults = node.interventions();
-        boolean endsFaults = endsFaults();
-        var start = endsFaults ? positionOf(node).withoutFaults() : positionOf(node);
+        var start = positionOf(node);
         status.set(new Status.Searching(question, 0));
         text.set(question.text());
         if (node.depth() == 0 && !start.hasFaults() && scope.equals(SearchScope.CHECKED_BOUNDS)) {
@@ -190,11 +176,7 @@ public final class AskViewModel {
                                 .answer(scope, BackgroundJob.snapshotListener(progress)),
                 progress ->
                         status.set(new Status.Searching(question, progress.census().distinct())),
-                answer ->
-                        keep(
-                                session.tree(),
-                                node,
-                                new Status.Answered(question, answer, faults, endsFaults)),
+                answer -> keep(session.tree(), node, new Status.Answered(question, answer, faults)),
                 failure -> status.set(new Status.Rejected(String.valueOf(failure.getMessage()))));
     }
 
@@ -212,11 +194,7 @@ public final class AskViewModel {
         if (node.interventions().equals(answered.faults)) {
             var question = answered.question.text();
             answers.computeIfAbsent(node, _ -> new HashMap<>()).put(question, answered);
-            new SavedAnswer(
-                            question,
-                            answered.answer.text()
-                                    + (answered.endsFaults ? ", without the injected faults" : ""))
-                    .addTo(node);
+            new SavedAnswer(question, answered.answer.text()).addTo(node);
             var _ = addBranch(tree, node, answered);
             explore.scenario().clearSavedMessage();
             explore.onNotesChanged();
@@ -232,7 +210,7 @@ public final class AskViewModel {
         var path =
                 new ArrayList<>(
                         List.of(
-                                answered.endsFaults && !steps.isEmpty()
+                                answered.answer.secondAnswer().isPresent() && !steps.isEmpty()
                                         ? withoutFaults(tree, node)
                                         : node));
         int childCount = path.getFirst().children().size();
@@ -315,9 +293,7 @@ public final class AskViewModel {
             return new Status.Unasked();
         }
         var answered = answers.getOrDefault(node, Map.of()).get(text.get());
-        if (answered != null
-                && answered.faults.equals(node.interventions())
-                && answered.endsFaults == endsFaults()) {
+        if (answered != null && answered.faults.equals(node.interventions())) {
             return answered;
         }
         return SavedAnswer.allOf(node).stream()
@@ -325,10 +301,6 @@ public final class AskViewModel {
                 .<Status>map(it -> new Status.Earlier(it.answer()))
                 .findFirst()
                 .orElseGet(Status.Unasked::new);
-    }
-
-    private boolean endsFaults() {
-        return hasFaults() && !keepsFaults.get();
     }
 
     private Optional<ExplorationNode> currentNode() {

@@ -90,13 +90,40 @@ class AskViewModelTest {
 
     @Test
     void answerWithoutFaultsResumesTheHostBeforeItActs() {
-        open(STOPPED_PRIMARY);
+        open("model: lock\nhost0: Grant\n#@ stopped host1\n");
         var start = current();
-        ask.keepsFaultsProperty().set(false);
-        assertEquals("Yes, in 1 step", ask("OperationCommits").text());
+        assertEquals(
+                "Not while host1 is stopped. Yes, 1 step after it resumes",
+                ask("host1.held == true").text());
         run(ask::goToEnd);
         assertEquals(Set.of(), current().parent().orElseThrow().interventions().stoppedHosts());
-        assertEquals(Set.of(new HostId("replica", 0)), start.interventions().stoppedHosts());
+        assertEquals(Set.of(new HostId("host", 1)), start.interventions().stoppedHosts());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    isolated host1               | host1 is isolated. Yes, 1 step after it reconnects
+                    group host1                  | the network is partitioned. Yes, 1 step after it heals
+                    cut host0 -> host1           | a link is cut. Yes, 1 step after it is restored
+                    stopped host1;stopped host2  | host1 and host2 are stopped. Yes, 1 step after they resume
+                    stopped host0;isolated host1 | host0 is stopped and host1 is isolated. Yes, 1 step after these faults end
+                    """)
+    void negativeAnswerNamesTheFaultsThatHideTheTarget(String faults, String answer) {
+        open("model: lock\nhost0: Grant\n#@ " + faults.replace(";", "\n#@ ") + "\n");
+        assertEquals("Not while " + answer, ask("host1.held == true").text());
+    }
+
+    @Test
+    void answerThatWasSavedWithoutFaultsStillOpens() {
+        var answer = "Yes, in 1 step, without the injected faults";
+        open(
+                "model: lock\nhost0: Grant\n#@ stopped host1\n#@ asked host1.held == true => "
+                        + answer);
+        run(explore::stepForward);
+        assertEquals(new Status.Earlier(answer), status());
     }
 
     @Test
@@ -113,7 +140,7 @@ class AskViewModelTest {
         run(() -> explore.scenario().save(file, () -> {}));
         run(() ->
                 explore.hosts()
-                        .updateInterventions(it -> it.withStopToggled(new HostId("host", 2))));
+                        .updateInterventions(it -> it.withStopToggled(new HostId("host", 0))));
         assertEquals(new Status.Earlier(no.text()), status());
         run(() -> explore.scenario().openScenario(file));
         assertEquals("host2.held == true", ask.textProperty().get());

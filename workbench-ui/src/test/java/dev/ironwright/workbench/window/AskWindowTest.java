@@ -45,14 +45,8 @@ class AskWindowTest {
             window.press(KeyCode.ENTER);
             window.until("an answer", () -> window.shows("#widen-question"));
             assertTrue(
-                    window.text("#answer").contains("while the injected faults last"),
-                    window.text("#answer"));
-
-            window.click("#keep-faults");
-            window.click("#ask-again");
-            window.until("an answer without faults", () -> window.shows("#widen-question"));
-            assertTrue(
-                    window.text("#answer").startsWith("No, with terms ≤ 2"),
+                    window.text("#answer")
+                            .startsWith("No, even without the faults, with terms ≤ 2"),
                     window.text("#answer"));
             assertEquals("Try terms ≤ 3", window.text("#widen-question"));
             window.screenshot("ask-no");

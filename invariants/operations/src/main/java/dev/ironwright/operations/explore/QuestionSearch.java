@@ -24,9 +24,15 @@ import java.util.stream.Stream;
 ///
 /// Within the bounds, the search is breadth-first, and only an exhaustive one answers no. Beyond
 /// them, or when there are too many states, random walks follow.
+///
+/// The user's faults only withhold steps, so they can hide a target. A "No" under faults is
+/// therefore followed by a search without them.
 public final class QuestionSearch {
     private static final long MAX_STATES = 20_000_000;
     private static final long MAX_STATES_WITH_FAULTS = 1_000_000;
+
+    /// The size of the search that follows a "No" under faults, and delays that answer.
+    private static final long MAX_STATES_AFTER_FAULTS = 200_000;
 
     /// The size of a search that only looks for a nearby target.
     private static final long MAX_NEARBY_STATES = 10_000;
@@ -38,6 +44,7 @@ public final class QuestionSearch {
     private final Position start;
     private final Question question;
     private final SearchBudget budget;
+    private final long defaultMaxStates;
 
     /// @param plan the workers and limits; its limit on states replaces the default limits
     public QuestionSearch(
@@ -46,10 +53,25 @@ public final class QuestionSearch {
             Question question,
             Plan plan,
             Control control) {
+        this(
+                possibleSteps,
+                start,
+                question,
+                new SearchBudget(plan, control, Stopwatch.createStarted()),
+                start.hasFaults() ? MAX_STATES_WITH_FAULTS : MAX_STATES);
+    }
+
+    private QuestionSearch(
+            PossibleSteps possibleSteps,
+            Position start,
+            Question question,
+            SearchBudget budget,
+            long defaultMaxStates) {
         this.possibleSteps = possibleSteps;
         this.start = start;
         this.question = question;
-        budget = new SearchBudget(plan, control, Stopwatch.createStarted());
+        this.budget = budget;
+        this.defaultMaxStates = defaultMaxStates;
     }
 
     /// Blocks until there is an answer. A state outside the bounds has no scope but
@@ -92,12 +114,12 @@ public final class QuestionSearch {
         }
         var graph = new StepGraph(instance, question, true);
         if (start.hasFaults()) {
-            long maxStates = budget.statesOr(MAX_STATES_WITH_FAULTS);
-            return conclude(
-                    NearestTarget.search(graph, startOf(graph), maxStates, budget),
-                    graph,
-                    instance,
-                    scope);
+            long maxStates = budget.statesOr(defaultMaxStates);
+            var nearest = NearestTarget.search(graph, startOf(graph), maxStates, budget);
+            var answer = conclude(nearest, graph, instance, scope);
+            return answer instanceof Answer.No no
+                    ? addAnswerWithoutFaults(no, scope, listener)
+                    : answer;
         }
         // No step is withheld, so the checker's much faster search takes the same steps.
         return switch (searchWithChecker(instance, listener)) {
@@ -132,11 +154,31 @@ public final class QuestionSearch {
         };
     }
 
+    private Answer addAnswerWithoutFaults(
+            Answer.No no, SearchScope scope, Progress.Listener listener) {
+        var second =
+                new QuestionSearch(
+                                possibleSteps,
+                                start.withoutFaults(),
+                                question,
+                                budget,
+                                MAX_STATES_AFTER_FAULTS)
+                        .answer(scope, listener);
+        return new Answer.No(
+                no.bounds(),
+                no.states(),
+                second instanceof Answer.No it
+                        ? it.widerScope().or(no::widerScope)
+                        : no.widerScope(),
+                Optional.of(new Answer.WithoutFaults(start.faults(), second)));
+    }
+
     private PathResult searchWithChecker(Instance instance, Progress.Listener listener) {
         // A condition can name hosts and fields that the reductions treat as interchangeable.
         var plan =
                 budget.plan()
-                        .withMaxStates(budget.statesOr(MAX_STATES))
+                        .withTimeSpent(budget.stopwatch().elapsed())
+                        .withMaxStates(budget.statesOr(defaultMaxStates))
                         .withSymmetry(Plan.Symmetry.OFF)
                         .withPartialOrder(Plan.PartialOrder.OFF);
         var finder = new ShortestPathFinder(instance, plan);
@@ -164,9 +206,9 @@ public final class QuestionSearch {
             var bounds = new SearchBounds(instance, possibleSteps.instance(true));
             return new Answer.No(
                     bounds.describe(),
-                    start.hasFaults(),
                     nearest.states(),
-                    widen(scope, bounds, graph));
+                    widen(scope, bounds, graph),
+                    Optional.empty());
         }
         return nearest.limit().get() == Verdict.Limit.STATES && !budget.limitsStates()
                 ? walk(graph, nearest, false)

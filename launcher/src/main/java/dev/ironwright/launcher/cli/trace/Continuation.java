@@ -32,9 +32,14 @@ import java.util.stream.Stream;
 /// The answer to a question about the last state of a scenario.
 ///
 /// @param lines the lines that continue the scenario, if the answer is yes
+/// @param linesWithoutFaults the lines that would continue it, if only the faults prevent a yes
 /// @param endsFaults whether the search ignored the faults that are in effect in that state
 record Continuation(
-        Question question, Answer answer, List<ScenarioLine> lines, boolean endsFaults) {
+        Question question,
+        Answer answer,
+        List<ScenarioLine> lines,
+        List<ScenarioLine> linesWithoutFaults,
+        boolean endsFaults) {
     static final String IGNORE_FAULTS = "--ignore-faults";
 
     /// Returns true if the options ask a question.
@@ -80,8 +85,16 @@ record Continuation(
             var answer =
                     new QuestionSearch(possibleSteps, start, question, plan, control)
                             .answer(SearchScope.CHECKED_BOUNDS, new ProgressText(progressLine));
+            var linesWithoutFaults =
+                    answer.secondAnswer()
+                            .map(it -> linesOf(it, start, possibleSteps))
+                            .orElse(List.of());
             return new Continuation(
-                    question, answer, linesOf(answer, start, possibleSteps), endsFaults);
+                    question,
+                    answer,
+                    linesOf(answer, start, possibleSteps),
+                    linesWithoutFaults,
+                    endsFaults);
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usageError(String.valueOf(e.getMessage()));
         } finally {
@@ -123,6 +136,11 @@ record Continuation(
         return lines;
     }
 
+    /// Returns the lines of the answer, or else those of the search without the faults.
+    List<ScenarioLine> shownLines() {
+        return lines.isEmpty() ? linesWithoutFaults : lines;
+    }
+
     Trace extend(Trace trace) {
         var extended = trace;
         for (var step :
@@ -157,7 +175,15 @@ record Continuation(
         return scenario.withLines(Stream.of(path, lines, branches).flatMap(List::stream).toList());
     }
 
+    /// The status answers the question with the faults, unless the second search went wrong.
     ExitCode exitCode() {
+        return answer.secondAnswer()
+                .map(Continuation::exitCodeOf)
+                .filter(it -> it != ExitCode.OK && it != ExitCode.LIMIT)
+                .orElse(exitCodeOf(answer));
+    }
+
+    private static ExitCode exitCodeOf(Answer answer) {
         return switch (answer) {
             case Answer.Yes _ -> ExitCode.OK;
             case Answer.No _ -> ExitCode.UNREACHED;

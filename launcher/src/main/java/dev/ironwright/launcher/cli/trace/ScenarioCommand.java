@@ -138,7 +138,7 @@ public final class ScenarioCommand implements Command {
                                     runResult.continuation().map(Continuation::answer),
                                     runResult
                                             .continuation()
-                                            .map(Continuation::lines)
+                                            .map(Continuation::shownLines)
                                             .orElse(List.of()),
                                     runResult.loadedModel().instance(),
                                     trace)));
@@ -248,7 +248,7 @@ public final class ScenarioCommand implements Command {
                         scenarioText.answerLines(
                                 continuation.question(),
                                 continuation.answer(),
-                                continuation.lines()));
+                                continuation.shownLines()));
             }
             return new ScenarioRunResult(loadedModel, replayResult, Optional.of(continuation));
         } catch (MistakeException e) {

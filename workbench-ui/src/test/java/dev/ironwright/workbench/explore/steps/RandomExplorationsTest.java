@@ -237,13 +237,9 @@ class RandomExplorationsTest {
 
     private void assertAnswerAgreesWithClicks(AvailableSteps start, Question question) {
         var at = start.position();
+        var position = new Position(at.state(), at.outOfBounds(), at.interventions());
         var answer =
-                new QuestionSearch(
-                                model.possibleSteps(),
-                                new Position(at.state(), at.outOfBounds(), at.interventions()),
-                                question,
-                                PLAN,
-                                new Control())
+                new QuestionSearch(model.possibleSteps(), position, question, PLAN, new Control())
                         .answer(SearchScope.CHECKED_BOUNDS, _ -> {});
         switch (answer) {
             case Answer.Yes yes -> {
@@ -260,8 +256,9 @@ class RandomExplorationsTest {
                 }
                 assertTrue(isReached(question, results), question::text);
             }
-            case Answer.No _ -> {
+            case Answer.No no -> {
                 assertFalse(at.outOfBounds());
+                assertEquals(position.hasFaults(), no.secondAnswer().isPresent());
                 assertClicksMiss(start, question);
             }
             case Answer.NotFound _ -> assertTrue(answer.text().startsWith("Not found"));
