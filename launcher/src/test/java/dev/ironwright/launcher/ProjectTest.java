@@ -96,7 +96,10 @@ class ProjectTest {
         write("checks/Low.java", CLAIM);
         var trace = folder + "/low.itf.json";
         expect(12, "Violated: Low", "check", model, library(RULES), "--trace", trace);
-        expect(0, "Turn", "trace", trace);
+        var withoutConsent = Run.of("trace", trace);
+        assertEquals(151, withoutConsent.exit());
+        assertTrue(withoutConsent.err().contains("compiled"), withoutConsent.err());
+        expect(0, "Turn", "trace", trace, model);
     }
 
     @Test

@@ -35,6 +35,15 @@ public final class ModelSwitcher {
         labs.selectSubmittedFileWhenLoaded();
     }
 
+    /// Opens the model of a trace. A lab folder is not replaced by the lab's model, because the
+    /// user's consent does not cover that code.
+    void openModelOfTrace(String modelNameOrPath) {
+        workbench.pageProperty().set(Page.MODEL);
+        var _ = labs.openLabOf(modelNameOrPath);
+        openInBackground(modelNameOrPath);
+        labs.selectSubmittedFileWhenLoaded();
+    }
+
     /// Replaces the editor's model, but stays on the current page and keeps the lab open.
     void openInBackground(String modelNameOrPath) {
         workbench.resetForModel(modelNameOrPath);

@@ -18,6 +18,7 @@ import dev.ironwright.workbench.explore.ExploreViewModel;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.files.ExportWriter;
+import dev.ironwright.workbench.files.ModelConsent;
 import dev.ironwright.workbench.files.TraceFileNames;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackendServices;
@@ -38,6 +39,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Exports the displayed trace, and opens saved traces by replaying them against their model.
@@ -304,26 +306,31 @@ public final class TraceFiles {
 
     /// Opens a trace file and its model, replaying the trace to validate it.
     public void open(Path file) {
-        threads.submit(
-                () -> reader.read(file),
+        read(
+                file,
+                workbench.modelConsent(),
                 displayedTrace -> {
-                    if (!displayedTrace
-                            .configuredModel()
-                            .modelNameOrPath()
-                            .equals(workbench.source().modelNameOrPathProperty().get())) {
-                        switcher.openWithoutPrompt(
-                                displayedTrace.configuredModel().modelNameOrPath());
+                    var model = displayedTrace.configuredModel().modelNameOrPath();
+                    if (!model.equals(workbench.source().modelNameOrPathProperty().get())) {
+                        switcher.openModelOfTrace(model);
                     }
                     workbench.openTrace(displayedTrace);
-                },
-                workbench.notices()::reportError);
+                });
     }
 
     /// Compares the displayed trace with the one in a file.
     public void compareWithFile(Path file) {
+        read(file, workbench.modelConsent(), workbench.trace()::compareWith);
+    }
+
+    private void read(Path file, ModelConsent consent, Consumer<DisplayedTrace> onRead) {
         threads.submit(
-                () -> reader.read(file),
-                workbench.trace()::compareWith,
-                workbench.notices()::reportError);
+                () -> reader.read(file, consent),
+                onRead,
+                failure -> {
+                    if (!consent.askAfter(failure, file, it -> read(file, it, onRead))) {
+                        workbench.notices().reportError(failure);
+                    }
+                });
     }
 }

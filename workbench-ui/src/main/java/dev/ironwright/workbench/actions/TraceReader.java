@@ -10,6 +10,7 @@ import dev.ironwright.reports.itf.ItfFile;
 import dev.ironwright.reports.itf.ItfReplay;
 import dev.ironwright.reports.itf.ItfReplay.RejectionReason;
 import dev.ironwright.reports.options.CommandLineBuilder;
+import dev.ironwright.workbench.files.ModelConsent;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
@@ -23,7 +24,7 @@ import java.util.OptionalInt;
 
 /// Reads a trace file, and replays it for as long as its model accepts the steps.
 record TraceReader(BackendServices.ModelLoader modelOpener) {
-    DisplayedTrace read(Path file) throws IOException {
+    DisplayedTrace read(Path file, ModelConsent consent) throws IOException {
         var storedTrace = ItfFile.read(InputFileKind.TRACE.read(file), file);
         var modelNameOrPath =
                 storedTrace
@@ -33,7 +34,7 @@ record TraceReader(BackendServices.ModelLoader modelOpener) {
                                         file
                                                 + " does not name its model. Open a trace"
                                                 + " saved by Ironwright."));
-        var loadedModel = modelOpener.open(modelNameOrPath, storedTrace.classPath());
+        var loadedModel = consent.load(modelOpener, modelNameOrPath, storedTrace.classPath());
         var instance = storedTrace.instantiate(loadedModel.model());
         var subject =
                 new ConfiguredModel(

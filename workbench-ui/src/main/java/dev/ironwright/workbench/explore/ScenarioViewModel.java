@@ -8,6 +8,7 @@ import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.internal.ModelArgument;
+import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.Variant;
 import dev.ironwright.reports.intervention.UserInterventions;
@@ -22,6 +23,8 @@ import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationSession;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.files.ExportWriter;
+import dev.ironwright.workbench.files.ModelConsent;
+import dev.ironwright.workbench.questions.ConfirmationViewModel;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.BackgroundJob;
@@ -40,6 +43,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -69,6 +73,8 @@ public final class ScenarioViewModel {
     private record ScenarioFile(Path path, boolean wasSaved) {}
 
     private Predicate<Path> isGraded = _ -> false;
+    private Supplier<ModelConsent> initialConsent =
+            () -> new ModelConsent(new ConfirmationViewModel(), "", false);
     private final ScenarioQuiz questions;
     private String baseCommandLine = "";
     private final BackgroundJob<Void> backgroundJob;
@@ -119,6 +125,11 @@ public final class ScenarioViewModel {
     /// Sets the test of whether a lab grades a scenario file. It runs in the background.
     public void setGradedFiles(Predicate<Path> test) {
         isGraded = test;
+    }
+
+    /// Sets how the user's consent to a file's model is obtained. By default, it never is.
+    public void setConsent(Supplier<ModelConsent> consent) {
+        initialConsent = consent;
     }
 
     public StringProperty titleProperty() {
@@ -257,6 +268,10 @@ public final class ScenarioViewModel {
 
     /// Opens a scenario file, or the scenario of an exported page.
     public void openScenario(Path file) {
+        openScenario(file, initialConsent.get());
+    }
+
+    private void openScenario(Path file, ModelConsent consent) {
         var gradedTest = isGraded;
         openScenario(
                 Optional.of(file),
@@ -264,9 +279,15 @@ public final class ScenarioViewModel {
                     var scenario = Scenario.parse(file.toString(), EmbeddedScenario.read(file));
                     var resolvedModelName =
                             new StoredPaths(file).findScenarioModel(scenario.modelName());
+                    var model = consent.load(services.modelLoader(), resolvedModelName, List.of());
                     return openScenario(
-                            scenario, resolvedModelName, file.toString(), gradedTest.test(file));
-                });
+                            scenario,
+                            resolvedModelName,
+                            model,
+                            file.toString(),
+                            gradedTest.test(file));
+                },
+                failure -> consent.askAfter(failure, file, it -> openScenario(file, it)));
     }
 
     /// Opens a bundled scenario, hiding the current exploration while it loads.
@@ -283,11 +304,16 @@ public final class ScenarioViewModel {
                 Optional.empty(),
                 () -> {
                     var scenario = Scenario.parse(scenarioName, scenarioText);
-                    return openScenario(scenario, scenario.modelName(), scenarioName, false);
-                });
+                    var model = services.modelLoader().open(scenario.modelName());
+                    return openScenario(scenario, scenario.modelName(), model, scenarioName, false);
+                },
+                _ -> {});
     }
 
-    private void openScenario(Optional<Path> file, Threads.Task<OpenedScenario> loadTask) {
+    private void openScenario(
+            Optional<Path> file,
+            Threads.Task<OpenedScenario> loadTask,
+            Consumer<Throwable> onFailure) {
         statusMessage.set("");
         backgroundJob.start(
                 () -> {
@@ -301,14 +327,18 @@ public final class ScenarioViewModel {
                     }
                     showScenario(scenarioAndTree.getKey(), tree);
                 },
-                failure ->
-                        statusMessage.set(
-                                "The scenario cannot be opened: " + failure.getMessage()));
+                failure -> {
+                    statusMessage.set("The scenario cannot be opened: " + failure.getMessage());
+                    onFailure.accept(failure);
+                });
     }
 
     private OpenedScenario openScenario(
-            Scenario scenario, String modelNameOrPath, String scenarioName, boolean graded) {
-        var openedModel = services.modelLoader().open(modelNameOrPath);
+            Scenario scenario,
+            String modelNameOrPath,
+            Loaded openedModel,
+            String scenarioName,
+            boolean graded) {
         var variantSettings =
                 openedModel.variant().map(Variant::settings).orElse(Map.<String, String>of());
         var instance = scenario.instantiate(openedModel.model(), variantSettings);
@@ -368,7 +398,7 @@ public final class ScenarioViewModel {
         var trace = openedScenario.replayResult().trace();
         if (tree.isEmpty() || trace.isEmpty()) {
             questions.startQuiz(openedScenario, Optional.empty());
-            openScenario(Optional.empty(), () -> openedScenario);
+            openScenario(Optional.empty(), () -> openedScenario, _ -> {});
             return;
         }
         questions.startQuiz(openedScenario, tree);

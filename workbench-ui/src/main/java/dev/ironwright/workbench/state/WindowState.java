@@ -10,6 +10,7 @@ import dev.ironwright.workbench.claims.ClaimsPageViewModel;
 import dev.ironwright.workbench.cluster.ClusterViewModel;
 import dev.ironwright.workbench.explore.ExploreViewModel;
 import dev.ironwright.workbench.files.ExportWriter;
+import dev.ironwright.workbench.files.ModelConsent;
 import dev.ironwright.workbench.library.LibraryViewModel;
 import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.picture.ExecutionDiagrams;
@@ -106,8 +107,14 @@ public class WindowState {
         analyses = new BackgroundAnalyses(threads, claims::addEvidence, counterexamples::keep);
     }
 
+    /// Returns the consent with which a page, trace or scenario is opened at first.
+    public ModelConsent modelConsent() {
+        return new ModelConsent(questions, source.modelNameOrPathProperty().get(), false);
+    }
+
     /// Connects the view models. Call this once, after construction.
     protected final void subscribeToChanges() {
+        explore.scenario().setConsent(this::modelConsent);
         source.compilationStateProperty().subscribe(this::onModelStateChanged);
         source.hasUnsavedChangesProperty().subscribe(this::onDirtyChanged);
         source.setOnInputsChanged(this::markResultsOutdated);

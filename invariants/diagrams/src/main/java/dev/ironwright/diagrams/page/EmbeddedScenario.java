@@ -68,8 +68,8 @@ public final class EmbeddedScenario {
                         + " scenario PAGE.html` replays it in a terminal."
                         + (ModelPlace.isBuiltIn(modelName)
                                 ? ""
-                                : " Both need the model's files, so keep the page in their"
-                                        + " folder.");
+                                : " Both run the model's code, so keep the page in the folder of"
+                                        + " its files.");
         return Html.withCodeSpans(Html.element("p", instructions))
                 + "<details><summary>Text of the scenario</summary>"
                 + START_TAG

@@ -109,7 +109,9 @@ public final class ReduceCommand implements Command {
                                 CommandFailure.usageError(
                                         "the trace names no model",
                                         "Specify the model after the file name."));
-        var loadedModel = TraceCommand.modelChoice(modelName, itfFile, options).load();
+        var loadedModel =
+                ModelOfFile.load(
+                        TraceCommand.modelChoice(modelName, itfFile, options), List.of(), options);
         var trace = replayTrace(loadedModel, itfFile);
         var network = loadedModel.instance().setup().network();
         var unsupportedReason = RandomIoInterleaver.unsupportedReason(trace, network);

@@ -31,7 +31,8 @@ import java.util.stream.Stream;
 /// argument names a model.
 ///
 /// @param modelName the name or path of the scenario's model
-public record ScenarioChoice(Scenario scenario, String modelName) {
+/// @param isModelOfFile whether a file has chosen the model
+public record ScenarioChoice(Scenario scenario, String modelName, boolean isModelOfFile) {
 
     private static final String FILE_EXTENSION = ".scenario";
 
@@ -72,7 +73,7 @@ public record ScenarioChoice(Scenario scenario, String modelName) {
             var path = Path.of(scenarioOrModelName);
             var scenario = Scenario.parse(scenarioOrModelName, readScenarioText(path));
             return new ScenarioChoice(
-                    scenario, new StoredPaths(path).findScenarioModel(scenario.modelName()));
+                    scenario, new StoredPaths(path).findScenarioModel(scenario.modelName()), true);
         }
         var builtInScenarios = builtInScenarios();
         var matchingScenarios =
@@ -111,7 +112,7 @@ public record ScenarioChoice(Scenario scenario, String modelName) {
     private static ScenarioChoice of(BuiltInScenario builtInScenario) {
         var scenario =
                 Scenario.parse(builtInScenario.name() + FILE_EXTENSION, builtInScenario.text());
-        return new ScenarioChoice(scenario, scenario.modelName());
+        return new ScenarioChoice(scenario, scenario.modelName(), false);
     }
 
     /// Returns a scenario with no steps for the named model, or empty if `modelName` is
@@ -129,7 +130,7 @@ public record ScenarioChoice(Scenario scenario, String modelName) {
                         Map.of(),
                         Optional.empty(),
                         List.of());
-        return Optional.of(new ScenarioChoice(emptyScenario, modelName));
+        return Optional.of(new ScenarioChoice(emptyScenario, modelName, false));
     }
 
     private static CommandFailure unknownScenarioError(
@@ -148,19 +149,27 @@ public record ScenarioChoice(Scenario scenario, String modelName) {
                                 message, "Run ./ironwright scenario to list the scenarios."));
     }
 
+    /// Returns the scenario with a model that the user has named.
+    ScenarioChoice withModel(String name) {
+        return new ScenarioChoice(scenario, name, false);
+    }
+
     /// Loads the model with the scenario's bounds and network, unless options override them.
     ModelChoice.LoadedModel loadModel(ParsedOptions options) {
         var boundSettings = new LinkedHashMap<>(scenario.boundSettings());
         boundSettings.putAll(options.nameValuePairs("--set"));
         var network = options.networkOverride("--network").or(scenario::network);
-        return new ModelChoice(
+        var choice =
+                new ModelChoice(
                         modelName,
                         boundSettings,
                         Map.of(),
                         List.of(),
                         network,
-                        ClassPathOption.parseEntries(options))
-                .loadForClaims(violatedClaimNames());
+                        ClassPathOption.parseEntries(options));
+        return isModelOfFile
+                ? ModelOfFile.load(choice, violatedClaimNames(), options)
+                : choice.loadForClaims(violatedClaimNames());
     }
 
     private List<String> violatedClaimNames() {

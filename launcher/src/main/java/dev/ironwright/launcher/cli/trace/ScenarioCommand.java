@@ -92,7 +92,12 @@ public final class ScenarioCommand implements Command {
                         "0..1",
                         OptionSpecs.SCENARIO_LABEL,
                         "a built-in scenario, a .scenario file, an exported page, or a model to"
-                                + " start from its initial state"));
+                                + " start from its initial state"),
+                OptionSpecs.positionalParameter(
+                        1,
+                        "0..1",
+                        OptionSpecs.MODEL_LABEL,
+                        "the model (default: the one named in the scenario)"));
     }
 
     @Override
@@ -104,7 +109,8 @@ public final class ScenarioCommand implements Command {
         if (options.positionalArgument(0).isEmpty()) {
             return listScenarios(options, console);
         }
-        var scenarioChoice = ScenarioChoice.of(options.positionalArgument(0).get());
+        var named = ScenarioChoice.of(options.positionalArgument(0).get());
+        var scenarioChoice = options.positionalArgument(1).map(named::withModel).orElse(named);
         requireTraceWithinBounds(scenarioChoice.scenario(), options);
         var runResult =
                 replayAndContinue(

@@ -105,7 +105,8 @@ public final class TraceCommand implements Command {
             return traceExport.isPresent() ? ExitCode.OPTIONS : ExitCode.LIMIT;
         }
         return replay(
-                modelChoice(modelName.get(), itfFile, options),
+                ModelOfFile.load(
+                        modelChoice(modelName.get(), itfFile, options), List.of(), options),
                 itfFile,
                 options.stringValue(GROUP_BY_OPTION),
                 traceExport,
@@ -183,14 +184,13 @@ public final class TraceCommand implements Command {
     }
 
     private static ExitCode replay(
-            ModelChoice modelChoice,
+            ModelChoice.LoadedModel loadedModel,
             ItfFile itfFile,
             Optional<String> groupField,
             Optional<TraceExport> traceExport,
             boolean wantsSuspects,
             Console console)
             throws IOException {
-        var loadedModel = modelChoice.load();
         var replayResult = new ItfReplay(loadedModel.instance()).replay(itfFile.trace());
         if (replayResult instanceof ItfReplay.ReplayResult.Accepted(var trace)) {
             printOverview(itfFile.subjectOf(loadedModel.instance(), trace), groupField, console);
@@ -200,7 +200,7 @@ public final class TraceCommand implements Command {
             console.print(new ReportDocument(rejection, List.of(), List.of()));
         }
         console.print(
-                new ReplayText(modelChoice.modelName(), loadedModel.instance(), console.outStyle())
+                new ReplayText(loadedModel.modelName(), loadedModel.instance(), console.outStyle())
                         .lines(replayResult));
         if (replayResult instanceof ItfReplay.ReplayResult.Accepted(var trace)) {
             var timeLimit = new TimeLimit(Plan.DEFAULT.maxTime());

@@ -63,6 +63,10 @@ record CompiledModel(
         var sources = modelFiles.sources(patch);
         var compilation =
                 ParsedFile.parseDuring(sources, () -> Compilation.compile(sources, libraries));
+        ForeignCode.beforeLoading(compilation);
+        if (patch.isPresent()) {
+            ForeignCode.beforeLoadingVariantOf(modelFiles.unpatchedSources(), libraries);
+        }
         return of(
                 modelFiles,
                 compilation,

@@ -309,6 +309,7 @@ public final class Loader {
     }
 
     private static Loaded loadJar(Path path, Libraries libraries) {
+        ForeignCode.beforeLoadingJar();
         var jar = Jar.read(path);
         var classes =
                 ModelClasses.ofJar(jar.classFiles(), path.toString(), libraries.addedClassPath());
