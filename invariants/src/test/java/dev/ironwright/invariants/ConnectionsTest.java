@@ -136,7 +136,10 @@ class ConnectionsTest {
         @Override
         public Setup setup(NoBounds bounds) {
             return new Setup()
-                    .hosts(Corner.class, 3, _ -> Outcome.to(new Corner(false, false, Optional.empty())))
+                    .hosts(
+                            Corner.class,
+                            3,
+                            _ -> Outcome.to(new Corner(false, false, Optional.empty())))
                     .over(Network.CONNECTIONS)
                     .faults(new Faults().resets(1))
                     .mayStop();

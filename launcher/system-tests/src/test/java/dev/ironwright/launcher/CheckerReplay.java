@@ -45,7 +45,10 @@ final class CheckerReplay {
     private static final JsonElement RESET = StepLogJson.toJson(new ConnectionReset());
 
     private record Route(HostId source, HostId destination) {
- Route reversed() { return new Route(/* source= */ destination, /* destination= */ source); } }
+        Route reversed() {
+            return new Route(/* source= */ destination, /* destination= */ source);
+        }
+    }
 
     /// A packet, and the number of its sender's steps up to the one that sent it.
     private record Sent(JsonElement message, int steps) {}
@@ -227,8 +230,7 @@ final class CheckerReplay {
     /// Returns how often the peer still closes before it learns of this close.
     private long closesBeforeReceiptOf(Close close) {
         return closes.stream()
-                .filter(it ->
-                        it.route.equals(close.route.reversed()))
+                .filter(it -> it.route.equals(close.route.reversed()))
                 .map(it -> Collections.frequency(receivedOn(close.route, it.steps), RESET))
                 .filter(receivedResets -> receivedResets <= close.earlierResets)
                 .count();

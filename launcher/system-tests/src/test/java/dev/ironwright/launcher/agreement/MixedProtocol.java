@@ -146,7 +146,9 @@ final class MixedProtocol implements Protocol<MixedProtocol.Bounds> {
     record Drift() implements HostAction<Node> {
         @Override
         public Outcome<Node> step(Node self, Local at) {
-            return self.fuel > 0 || self.mark == 2 ? skip("stays") : to(new Node(0, 2, self.unread));
+            return self.fuel > 0 || self.mark == 2
+                    ? skip("stays")
+                    : to(new Node(0, 2, self.unread));
         }
     }
 

@@ -21,7 +21,8 @@ final class MixedProtocols {
 
     private static final Model ALL_PARTS = Model.of(MixedProtocol.class);
 
-    private static final List<Class<?>> ALWAYS = List.of(MixedProtocol.Speak.class, MixedProtocol.Drift.class);
+    private static final List<Class<?>> ALWAYS =
+            List.of(MixedProtocol.Speak.class, MixedProtocol.Drift.class);
 
     private MixedProtocols() {}
 
@@ -49,8 +50,7 @@ final class MixedProtocols {
                         ALL_PARTS.actions(),
                         it ->
                                 isAllowed(it, bounds, network, isPlain)
-                                        && (ALWAYS.contains(it.record())
-                                                || random.nextInt(3) > 0));
+                                        && (ALWAYS.contains(it.record()) || random.nextInt(3) > 0));
         var claims =
                 new ArrayList<>(
                         Values.filter(ALL_PARTS.claims(), it -> isAllowed(it, bounds, network)));

@@ -1,6 +1,5 @@
 package dev.ironwright.protocols.loader;
 
-import java.util.regex.Pattern;
 import com.google.common.collect.Sets;
 
 import dev.ironwright.protocols.Action;
@@ -42,6 +41,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

@@ -53,7 +53,8 @@ public record HostSnapshot(
             restoration.writeTo(out.putVarLong(bypassedIndex));
             clock.ifPresent(it -> it.writeTo(out));
             assert clock.isPresent() || closedStreams.isEmpty() : "they would be read as a clock";
-            closedStreams.forEach((index, state) -> out.putVarLong(index).put(CLOSED_STATES.indexOf(state)));
+            closedStreams.forEach(
+                    (index, state) -> out.putVarLong(index).put(CLOSED_STATES.indexOf(state)));
         }
 
         private static Trailer read(ByteReader in) throws IOException {
