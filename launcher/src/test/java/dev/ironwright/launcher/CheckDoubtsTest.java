@@ -215,10 +215,10 @@ class CheckDoubtsTest {
     })
     void componentOfAStateTypeGetsAdvice(String type, String advice) throws IOException {
         var claim =
-                "record Low(%s x) implements Invariant { public boolean holds() { return x != null;"
-                        + " } }";
+                "record Low(TYPE x) implements Invariant { public boolean holds() { return x !="
+                        + " null; } }";
 
-        var run = Run.of("check", write(claim.formatted(type)));
+        var run = Run.of("check", write(claim.replace("TYPE", type)));
 
         assertEquals(150, run.exit());
         assertTrue(run.err().contains("Write " + advice), run.err());

@@ -28,7 +28,7 @@ class GenerateStatusTest {
                 record Seller(int sold) {}
 
                 public Setup setup(Bounds bounds) {
-                    return new Setup()%s.hosts(Seller.class, 1, _ -> Outcome.to(new Seller(0)));
+                    return new Setup()SETUP.hosts(Seller.class, 1, _ -> Outcome.to(new Seller(0)));
                 }
 
                 record Sell(Bounds bounds) implements HostAction<Seller> {
@@ -38,7 +38,7 @@ class GenerateStatusTest {
                 }
 
                 record Sane(At<Seller> seller) implements Invariant {
-                    public boolean holds() { int sold = seller.state().sold; return %s; }
+                    public boolean holds() { int sold = seller.state().sold; return CONDITION; }
                 }
             }
             """;
@@ -97,7 +97,9 @@ class GenerateStatusTest {
     }
 
     private String write(String setup, String condition) throws IOException {
-        return Files.writeString(folder.resolve("Till.java"), MODEL.formatted(setup, condition))
+        return Files.writeString(
+                        folder.resolve("Till.java"),
+                        MODEL.replace("SETUP", setup).replace("CONDITION", condition))
                 .toString();
     }
 }

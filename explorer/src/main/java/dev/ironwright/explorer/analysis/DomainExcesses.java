@@ -55,8 +55,8 @@ final class DomainExcesses {
 
     private void compare(RecordComponent component, @Nullable Object value) {
         switch (value) {
-            case Long _, Integer _, Short _, Byte _ ->
-                    compareNumber(component, ((Number) value).longValue());
+            case Number number when !(number instanceof Double || number instanceof Float) ->
+                    compareNumber(component, number.longValue());
             case Optional<?> optional -> compare(component, optional.orElse(null));
             case Collection<?> elements -> {
                 compareSize(component, elements.size());

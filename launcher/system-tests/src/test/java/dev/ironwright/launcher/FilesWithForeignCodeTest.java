@@ -49,7 +49,7 @@ class FilesWithForeignCodeTest {
             public class Log {
                 public static void started() {
                     try {
-                        new java.io.File("%s").createNewFile();
+                        new java.io.File("MARKER").createNewFile();
                     } catch (Exception e) {}
                 }
             }
@@ -70,7 +70,7 @@ class FilesWithForeignCodeTest {
         Files.writeString(folder.resolve("Shared.java"), MODEL);
         Files.writeString(
                 Files.createDirectory(folder.resolve("util")).resolve("Log.java"),
-                HELPER.formatted(path("marker").replace('\\', '/')));
+                HELPER.replace("MARKER", path("marker").replace('\\', '/')));
         var run =
                 Run.of(
                         "scenario",

@@ -21,6 +21,8 @@ import java.util.List;
 public final class InductionDoubts {
     private InductionDoubts() {}
 
+    /// Returns the doubts about an induction check.
+    ///
     /// @param namedClaims the invariants that the user has selected; empty for all of the model's
     public static List<Doubt> of(Loaded model, InductionReport report, List<String> namedClaims) {
         if (!report.isInductive()) {

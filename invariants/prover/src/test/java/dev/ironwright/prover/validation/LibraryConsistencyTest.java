@@ -130,12 +130,20 @@ class LibraryConsistencyTest {
         return evaluator;
     }
 
+    private static Value environmentOf(Layout.HostContext at) {
+        var clocks = new SymbolicClocks((_, index) -> Terms.plus(index, Terms.ONE));
+        return new Value.Internal(
+                new SymbolicClocks.View(
+                        at.layout(),
+                        clocks,
+                        Optional.of(it -> Equality.of(it.field(0), it.field(1)))));
+    }
+
     private static void check(LibraryExamples.Example example, Evaluator evaluator)
             throws ReflectiveOperationException {
         var type = examples.classNamed("Inputs");
         var role = new Role(examples.classNamed("Node"), Term.number(2), Value.Marker.UNDEFINED);
         var at = new Layout.HostContext(Layout.EMPTY.withRole(role), role, role.host(Terms.ZERO));
-        var clocks = new SymbolicClocks((_, index) -> Terms.plus(index, Terms.ONE));
         var inputs = new UnknownValues("", Map.of(), _ -> {}).read(type, "inputs", List.of());
         var queue = queueOf(inputs.field(2).elements(), role.host(Terms.ZERO));
         var attempt =
@@ -146,12 +154,7 @@ class LibraryConsistencyTest {
                                 example.methodName(),
                                 new Value.Internal(at),
                                 Value.composite(Ghost.HostStep.class),
-                                new Value.Internal(
-                                        new SymbolicClocks.View(
-                                                at.layout(),
-                                                clocks,
-                                                Optional.of(it ->
-                                                        Equality.of(it.field(0), it.field(1))))),
+                                environmentOf(at),
                                 queue));
         var value = attempt.result();
         var contract = new ContractFormula(evaluator, type);

@@ -29,7 +29,7 @@ final class MixedProtocols {
     /// Returns the protocol for a seed.
     static Instance instance(long seed) {
         var random = new Random(new SplittableRandom(seed).nextLong());
-        var network = Network.values()[random.nextInt(Network.values().length)];
+        var network = List.of(Network.values()).get(random.nextInt(Network.values().length));
         // The reductions of interleavings need models whose hosts interact only by packets.
         boolean isPlain = random.nextInt(3) == 0;
         int faults =
