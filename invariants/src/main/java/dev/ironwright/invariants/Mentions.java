@@ -127,7 +127,8 @@ public final class Mentions {
                 : Stream.of(messageType);
     }
 
-    private static Optional<Class<?>> messageType(Component component) {
+    /// Returns the type of the messages that a component reads, if any.
+    public static Optional<Class<?>> messageType(Component component) {
         return switch (component) {
             case Component.Packets(var messageType) -> Optional.of(messageType);
             case Component.AllPackets(var messageType) -> Optional.of(messageType);

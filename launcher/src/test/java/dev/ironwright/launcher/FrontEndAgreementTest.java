@@ -34,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -153,17 +154,12 @@ class FrontEndAgreementTest {
                 new ProofTask(method, subject, request, false, new ResultInputs("", Set.of()))
                         .run(new Control(), _ -> {}, _ -> {});
         var verdict = ReportLine.of(ReportLine.Style.TEXT, output.result().verdict().toString());
+        var command = new ArrayList<>(List.of("induct", "lock", "--workers", "1"));
+        command.addAll(List.of("--set", "hosts=2", "--set", "lastEpoch=2"));
+        // The window always names the invariants that it checks.
+        request.propertyNames().forEach(it -> command.addAll(List.of("--invariant", it)));
         assertAgrees(
-                Values.prepend(verdict, output.lines()),
-                Run.of(
-                        "induct",
-                        "lock",
-                        "--set",
-                        "hosts=2",
-                        "--set",
-                        "lastEpoch=2",
-                        "--workers",
-                        "1"));
+                Values.prepend(verdict, output.lines()), Run.of(command.toArray(String[]::new)));
     }
 
     private static void assertAgrees(List<ReportLine> window, Run terminal) {

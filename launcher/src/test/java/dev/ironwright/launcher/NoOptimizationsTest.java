@@ -28,10 +28,10 @@ class NoOptimizationsTest {
                     public Outcome<Host> step(Host self, Local at) { return to(self); }
                 }
                 record PlainRecord(At<Host> host) implements Invariant {
-                    public boolean holds() { return Host.class.getDeclaredFields().length == 1; }
+                    public boolean holds() { return Host.class.getDeclaredFields().length == 1 + host.state().n; }
                 }
                 record PlainStream(At<Host> host) implements Invariant {
-                    public boolean holds() { return Sums.class.getDeclaredMethods().length == 1; }
+                    public boolean holds() { return Sums.class.getDeclaredMethods().length == 1 + host.state().n; }
                 }
             }
             """;

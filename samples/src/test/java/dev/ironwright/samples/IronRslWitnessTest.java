@@ -200,7 +200,7 @@ class IronRslWitnessTest {
             for (int i = 0; i < vectors.size(); i++) {
                 var state = vectors.get(i);
                 results.addAll(
-                        TimelyPackets.with(moments.get(i).late::contains)
+                        TimelyPackets.<Packet<?>>with(moments.get(i).late::contains)
                                 .call(() ->
                                         Values.map(tuples, it -> condition.apply(it.at(state)))));
             }

@@ -2,7 +2,10 @@ package dev.ironwright.prover;
 
 import com.google.common.base.Suppliers;
 
+import dev.ironwright.invariants.Mentions;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Component;
 import dev.ironwright.prover.contract.ContractScope;
 import dev.ironwright.prover.liveness.Queries;
 import dev.ironwright.prover.logic.Operator;
@@ -378,6 +381,10 @@ final class Obligations {
     /// Returns true if a short query shows that a claim holds in every state, or for every pair of
     /// states, whatever the protocol does.
     boolean isTautology(SymbolicClaim claim) {
+        // No state has a packet that the protocol never sends, which is a fact about the protocol.
+        if (!sendsAllMessagesOf(claim.type())) {
+            return false;
+        }
         // The state of the obligations has the guessed roles, which are facts about the protocol.
         var before = system.arbitraryState("", Map.of());
         Supplier<Term> holds =
@@ -396,6 +403,20 @@ final class Obligations {
                         violation,
                         Effort.QUICK)
                 .isProved();
+    }
+
+    private boolean sendsAllMessagesOf(ClaimType claim) {
+        return claim.components().stream()
+                .allMatch(it ->
+                        it instanceof Component.Abstraction(var _, var refinement)
+                                ? sendsAllMessagesOf(refinement)
+                                : Mentions.messageType(it).map(this::sendsAllOf).orElse(true));
+    }
+
+    private boolean sendsAllOf(Class<?> messageType) {
+        return messageType.isSealed()
+                ? Stream.of(messageType.getPermittedSubclasses()).allMatch(this::sendsAllOf)
+                : system.messageClasses().contains(messageType);
     }
 
     /// Checks proved invariants against vacuity. They hold initially, so they must be consistent.

@@ -314,7 +314,7 @@ public record Verification(
     }
 
     /// Returns true if the proofs leave no claim for a search to decide. A goal has no proof.
-    public boolean isProved() {
+    public boolean isProvedBy(ClaimEvidence evidence) {
         var required =
                 Values.filter(
                         claims,
@@ -323,7 +323,7 @@ public record Verification(
                                         && !it.status.equals(ClaimStatus.NOT_APPLICABLE)
                                         && (!theoremSuffices || theorem.contains(it.name)));
         return !required.isEmpty()
-                && required.stream().allMatch(it -> it.status.verdict().isProved());
+                && required.stream().allMatch(it -> evidence.proofs().containsKey(it.name));
     }
 
     /// Returns the number of safety claims that are neither proved nor required to be.

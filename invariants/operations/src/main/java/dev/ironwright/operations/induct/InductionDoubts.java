@@ -51,8 +51,8 @@ public final class InductionDoubts {
                         checked,
                         _ ->
                                 new UncheckedClaims.Cause(
-                                        "induct does not support step invariants",
-                                        "Use prove, or name the invariants with --invariant"));
+                                        "induction does not support step invariants",
+                                        "Attempt a proof instead, or select only invariants"));
         var stateless =
                 StatelessClaims.in(report.instance().model()).stream()
                         .filter(it -> checked.contains(it.name()))

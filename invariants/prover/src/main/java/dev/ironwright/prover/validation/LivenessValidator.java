@@ -227,7 +227,8 @@ public final class LivenessValidator {
                     Values.map(
                             claim.type().timeLimits(),
                             it -> (Timely) TimelyWalks.valueOf(it, size.size().instance()));
-            TimelyPackets.with(packet -> limits.stream().allMatch(it -> isAlwaysTimely(it, packet)))
+            TimelyPackets.<Packet<?>>with(
+                            packet -> limits.stream().allMatch(it -> isAlwaysTimely(it, packet)))
                     .run(() -> compareClaim(claim, instance));
         }
 

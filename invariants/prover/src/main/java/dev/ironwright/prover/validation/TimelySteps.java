@@ -118,7 +118,7 @@ final class TimelySteps {
 
     /// Evaluates code of a claim, which may ask whether a packet is timely.
     <T> T evaluateAt(Moment moment, Supplier<T> code) {
-        return TimelyPackets.with(it -> isTimely(moment, it)).call(code::get);
+        return TimelyPackets.<Packet<?>>with(it -> isTimely(moment, it)).call(code::get);
     }
 
     /// Returns the tick by which every wait that has begun at a position must be over.

@@ -202,7 +202,7 @@ class LibraryConsistencyTest {
     /// Calls an example. As in its translation, a packet is timely if a host sends it to itself.
     private static Object invoke(Method method, Object input, Object... arguments)
             throws ReflectiveOperationException {
-        return TimelyPackets.with(it -> it.source().equals(it.destination()))
+        return TimelyPackets.<Packet<?>>with(it -> it.source().equals(it.destination()))
                 .call(() -> method.invoke(input, arguments));
     }
 

@@ -260,7 +260,9 @@ public final class GenerateCommand implements Command {
                 expected.isEmpty()
                         && !result.hasKnownFailure()
                         && result.verdict() instanceof Verdict.HoldsWithin
-                        && result.verification().filter(Verification::isProved).isPresent();
+                        && result.verification()
+                                .filter(it -> it.isProvedBy(result.evidence()))
+                                .isPresent();
         var ofCheck =
                 isSettledByProof ? ExitCode.OK : ExitCode.of(result.verdict(), expected, console);
         // A violation that the proof has found is the verdict.
