@@ -39,6 +39,7 @@ public final class ActionFailures implements Host.Supervisor {
 
         @Override
         public void onEncoded(Object message, byte[] bytes) {
+            DecodedForms.requirePreserved(message);
             host.machines.onEncoded(message, bytes);
         }
     }
@@ -94,6 +95,7 @@ public final class ActionFailures implements Host.Supervisor {
 
     @Override
     public void onEncoded(Object message, byte[] bytes) {
+        DecodedForms.requirePreserved(message);
         host.machines.onEncoded(message, bytes);
     }
 

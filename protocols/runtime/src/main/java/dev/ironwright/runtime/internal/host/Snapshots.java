@@ -138,6 +138,11 @@ public final class Snapshots {
     /// Equal encodings are not enough, because a value that the codec loses is missing from both.
     private static void verifyState(Optional<Record> state, Optional<Record> copy)
             throws IOException {
+        try {
+            state.ifPresent(DecodedForms::requirePreserved);
+        } catch (IllegalStateException e) {
+            throw new IOException(e.getMessage(), e);
+        }
         var difference =
                 state.flatMap(it -> FieldComparison.findOutsideMachines(it, copy.orElseThrow()));
         if (difference.isPresent()) {
