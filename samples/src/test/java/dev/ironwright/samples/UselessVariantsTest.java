@@ -92,6 +92,33 @@ class UselessVariantsTest {
         assertInstanceOf(Verdict.NotLive.class, verdict);
     }
 
+    /// The edits give the theorem's unknowns the values of this small instance.
+    @Tag("long")
+    @Test
+    void expiryErrorIsNoAnswerForTheLivenessTheorem() {
+        var loaded =
+                EditedSamples.load(
+                        "iron-rsl:always-expired",
+                        "view() { return new Ballot(1, 1);",
+                        "view() { return new Ballot(1, 0);",
+                        "seqno() { return 1;",
+                        "seqno() { return dev.ironwright.protocols.SessionTable.FIRST_DISCARDABLE +"
+                                + " 1;");
+        var settings =
+                new HashMap<>(
+                        Loader.load("iron-rsl:always-expired").variant().orElseThrow().settings());
+        settings.putAll(Map.of("fair", "true", "clientsListen", "true", "heartbeats", "0"));
+        // With sessions, the leader proposes the repeated request until it has used up its slots,
+        // which the theorem excuses.
+        settings.put("rememberedClients", "0");
+
+        var model = Prover.modelWithProofOnlyClaims(loaded);
+
+        var verdict = check(loaded, model, settings, List.of("ClientGetsReply"));
+
+        assertInstanceOf(Verdict.NotLive.class, verdict);
+    }
+
     private static Verdict check(
             Loaded loaded, Model model, Map<String, String> changes, List<String> claims) {
         var settings = new HashMap<String, String>();
