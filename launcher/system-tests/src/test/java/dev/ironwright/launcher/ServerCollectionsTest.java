@@ -1,5 +1,10 @@
 package dev.ironwright.launcher;
 
+import dev.ironwright.runtime.internal.host.HostActionRunner;
+import dev.ironwright.runtime.internal.host.ActionFailures;
+import dev.ironwright.runtime.LoopOptions;
+import dev.ironwright.runtime.Counters;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static dev.ironwright.launcher.ModelVersions.assertContains;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -46,11 +51,11 @@ class ServerCollectionsTest {
                 record Boxed(Box<PSet<Integer>> values) implements Shelf {}
                 record Groups(Multimap<Integer, PMap<Integer, Integer>> values) implements Shelf {}
                 record Bag(Multiset<Integer> values) implements Shelf {}
-                record Node(List<Shelf> shelves) {}
+                record Node(List<Shelf> shelves, boolean isOpen) {}
                 record Note(List<Shelf> shelves) implements Message {}
 
                 public Setup setup(Bounds bounds) {
-                    return new Setup().hosts(Node.class, 2, _ -> Outcome.to(new Node(List.of()))).mayStop();
+                    return new Setup().hosts(Node.class, 2, _ -> Outcome.to(new Node(List.of(), false))).mayStop();
                 }
 
                 static Shelf shelf(int kind) {
@@ -75,7 +80,13 @@ class ServerCollectionsTest {
                     public Outcome<Node> step(Node self, Local at) {
                         if (!self.shelves.isEmpty()) return skip("is full");
                         var shelves = List.of(shelf(parameters.kind));
-                        return to(new Node(shelves)).send(at.next(), new Note(shelves));
+                        return to(new Node(shelves, self.isOpen)).send(at.next(), new Note(shelves));
+                    }
+                }
+
+                record Open() implements HostAction<Node> {
+                    public Outcome<Node> step(Node self, Local at) {
+                        return self.isOpen ? skip("is open") : to(new Node(self.shelves, true));
                     }
                 }
 
@@ -127,5 +138,25 @@ class ServerCollectionsTest {
             assertContains(problem, failure.orElseThrow());
             assertContains(problem, assertThrows(IOException.class, snapshot::encode).getMessage());
         }
+    }
+
+    /// A host without a supervisor takes the step, as the servers of 0.5.0 did.
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 1"})
+    void replayRejectsAStepOnlyIfTheServerDid(boolean isSupervised, long sentCount)
+            throws IOException {
+        var setup = new HostSetup(code, NODES.getFirst(), NODES, Map.of("kind", "1"));
+        var host = new DurableHost(setup);
+        var counters = new Counters();
+        if (isSupervised) {
+            host.host.supervise(new ActionFailures(host, counters, _ -> {}));
+        }
+        var _ = new HostActionRunner(host, code, LoopOptions.defaults(_ -> {}), counters).runUntilIdle(true);
+        var recovered = new DurableHost(setup);
+
+        recovered.journalReplayer().changes(host.journalBuffer().takeFrame(host.sentMessageCount));
+
+        assertEquals(sentCount, recovered.sentMessageCount);
+        assertArrayEquals(host.host.state().get(), recovered.host.state().get());
     }
 }

@@ -22,7 +22,9 @@ public final class ActionFailures implements Host.Supervisor {
 
     /// Supervises a replay. Failed requests are not journaled, and earlier releases accepted any
     /// message from a client, so no packet counts as a request.
-    record DuringReplay(DurableHost host) implements Host.Supervisor {
+    ///
+    /// @param checksForms whether the frame has had a [JournalRecordType#FORM_REJECTED]
+    record DuringReplay(DurableHost host, boolean checksForms) implements Host.Supervisor {
         @Override
         public boolean isClient(HostName sender) {
             return false;
@@ -39,7 +41,9 @@ public final class ActionFailures implements Host.Supervisor {
 
         @Override
         public void onEncoded(Object message, byte[] bytes) {
-            DecodedForms.requirePreserved(message);
+            if (checksForms) {
+                DecodedForms.requirePreserved(message);
+            }
             host.machines.onEncoded(message, bytes);
         }
     }
@@ -95,7 +99,12 @@ public final class ActionFailures implements Host.Supervisor {
 
     @Override
     public void onEncoded(Object message, byte[] bytes) {
-        DecodedForms.requirePreserved(message);
+        try {
+            DecodedForms.requirePreserved(message);
+        } catch (IllegalStateException e) {
+            host.journalBuffer().onFormRejected();
+            throw e;
+        }
         host.machines.onEncoded(message, bytes);
     }
 

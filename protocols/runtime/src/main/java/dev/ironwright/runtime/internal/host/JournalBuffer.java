@@ -16,12 +16,20 @@ public final class JournalBuffer {
     private ByteWriter spareBuffer = new ByteWriter(1 << 12);
     private long lastRecordMillis;
     private long pendingActionRounds;
+    private boolean isFormRejectionPending;
 
     /// Clears the buffer and sets the base time.
     void reset(long nowMillis) {
         activeBuffer.clear();
         pendingActionRounds = 0;
+        isFormRejectionPending = false;
         lastRecordMillis = nowMillis;
+    }
+
+    /// Puts [JournalRecordType#FORM_REJECTED] before the next record. An action that throws in
+    /// every turn of an idle host therefore writes nothing.
+    void onFormRejected() {
+        isFormRejectionPending = true;
     }
 
     /// Returns the time of the last record. Times are stored as deltas from it.
@@ -30,6 +38,10 @@ public final class JournalBuffer {
     }
 
     ByteWriter appendRecord(JournalRecordType recordType, long nowMillis) {
+        if (isFormRejectionPending) {
+            activeBuffer.put(JournalRecordType.FORM_REJECTED.typeCode);
+            isFormRejectionPending = false;
+        }
         if (pendingActionRounds > 0) {
             activeBuffer
                     .put(JournalRecordType.ACTION_ROUNDS.typeCode)

@@ -66,7 +66,11 @@ enum JournalRecordType {
     STATE_DIGEST(31),
 
     /// Server: its messages are discarded up to its next reset.
-    STREAM_ABANDONED(32);
+    STREAM_ABANDONED(32),
+
+    /// A step in the rest of this frame threw because of [DecodedForms]. Releases before 0.6.0 took
+    /// such steps, so a replay rejects them only after this record.
+    FORM_REJECTED(33);
 
     private static final JournalRecordType[] ALL_TYPES = values();
 

@@ -241,7 +241,7 @@ final class JournalReplayer implements Journal.Replay {
             requireKnownMachine();
         }
         upgrade.checkReplayAllowed(reading);
-        durableHost.host.supervise(new ActionFailures.DuringReplay(durableHost));
+        supervise(false);
         durableHost.lastReplayedChecksum = JournalBuffer.checksum(journalRecords);
         try {
             runWithStoredHashOrder(() -> replayRecords(new ByteReader(journalRecords)));
@@ -316,19 +316,24 @@ final class JournalReplayer implements Journal.Replay {
             case SUPERSEDED -> durableHost.replaceUnsentWithNewest(readPeer(in), in.readVarLong());
             case RESET_RECEIVED -> durableHost.receiveReset(readPeer(in));
             case STREAM_ABANDONED -> durableHost.abandonStream(readPeer(in));
+            case FORM_REJECTED -> supervise(true);
             case RESET_SENT -> durableHost.sendReset(readPeer(in));
             case SENT -> requireEqual(in.readVarLong(), durableHost.sentMessageCount);
         }
     }
 
+    private void supervise(boolean checksForms) {
+        durableHost.host.supervise(new ActionFailures.DuringReplay(durableHost, checksForms));
+    }
+
     private void replayInitialChoice(int variant) {
         durableHost.startInVariant(variant, setup);
-        durableHost.host.supervise(new ActionFailures.DuringReplay(durableHost));
+        supervise(false);
     }
 
     private void replayAdoption(byte[] state) throws IOException {
         durableHost.startInState(setup.restore(state), state);
-        durableHost.host.supervise(new ActionFailures.DuringReplay(durableHost));
+        supervise(false);
     }
 
     private Reception replayReceive(ByteReader in) throws IOException {
