@@ -80,6 +80,18 @@ class UselessVariantsTest {
         assertTrue(claims.contains(assertInstanceOf(Verdict.Violated.class, verdict).property()));
     }
 
+    /// The default theorem says only where values are, and that nothing but a write changes them.
+    @Tag("long")
+    @Test
+    void hashTableTheoremRejectsAHostThatWritesNothing() {
+        var loaded = Loader.load("iron-kv:writes-nothing");
+        var model = Prover.modelWithProofOnlyClaims(loaded);
+
+        var verdict = check(loaded, model, Map.of(), List.of("RefinesHashtable"));
+
+        assertInstanceOf(Verdict.Violated.class, verdict);
+    }
+
     @Tag("long")
     @Test
     void deliveryTheoremRejectsAHostThatNeverResends() {
