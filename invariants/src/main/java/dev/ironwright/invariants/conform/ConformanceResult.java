@@ -100,20 +100,12 @@ public sealed interface ConformanceResult {
 
     /// Returns the reasons why the logs may violate a claim although they fit the model.
     default List<Doubt> doubts() {
-        var doubts = new ArrayList<Doubt>();
-        if (this instanceof Conforms) {
-            coverage()
-                    .skippedClaimsByReason()
-                    .forEach((reason, names) -> doubtOf(reason, names).ifPresent(doubts::add));
+        if (!(this instanceof Conforms)) {
+            return List.of();
         }
-        return doubts;
-    }
-
-    private static Optional<Doubt> doubtOf(SkipReason reason, List<String> names) {
-        var claims = names.size() > 3 ? names.size() + " claims" : String.join(", ", names);
-        return reason.remedy()
-                .map(it -> "The run may violate %s (%s). %s.".formatted(claims, reason.text(), it))
-                .map(it -> new Doubt(Doubt.Kind.UNCHECKED_CLAIM, names, it));
+        return coverage().skippedClaimsByReason().entrySet().stream()
+                .flatMap(it -> it.getKey().doubtsAbout(it.getValue()).stream())
+                .toList();
     }
 
     /// Returns the sentences that qualify the verdict, each with a leading space.

@@ -1,5 +1,9 @@
 package dev.ironwright.invariants.conform;
 
+import java.util.List;
+import dev.ironwright.invariants.UncheckedClaims.Cause;
+import dev.ironwright.invariants.UncheckedClaims;
+import dev.ironwright.explorer.Doubt;
 import java.util.Optional;
 
 /// The reason why a claim is not checked on the whole of an execution.
@@ -44,8 +48,9 @@ public enum SkipReason {
         return text;
     }
 
-    /// Returns how to settle the doubt, or empty if the claim does not apply to logs.
-    Optional<String> remedy() {
-        return remedy;
+    /// Returns no doubt if such claims do not apply to logs.
+    List<Doubt> doubtsAbout(List<String> claims) {
+        return remedy.map(it -> UncheckedClaims.doubts(claims, List.of(), _ -> new Cause(text, it)))
+                .orElse(List.of());
     }
 }
