@@ -121,9 +121,12 @@ final class EverySearch {
     }
 
     private static void assertAgrees(String search, Report plain, Plan plan) {
+        // Host sets finish a host's local steps before they check a claim, and past a
+        // counterexample those may be infinite.
+        boolean mayNotEnd = plan.order() == Order.HOST_SETS && !plain.exploredAll();
         Report report;
         try {
-            report = check(plain.instance(), plan);
+            report = check(plain.instance(), mayNotEnd ? plan.withMaxTime(MAX_TIME) : plan);
         } catch (MistakeException e) {
             if (rejectsSymmetry(plan, e.mistake())) {
                 return;
@@ -132,6 +135,9 @@ final class EverySearch {
         }
         if (report.verdict() instanceof Verdict.Failed(var mistake, var _)
                 && rejectsSymmetry(plan, mistake)) {
+            return;
+        }
+        if (mayNotEnd && report.verdict() instanceof Verdict.HoldsWithin) {
             return;
         }
         var message = search + ": " + report.verdict();
