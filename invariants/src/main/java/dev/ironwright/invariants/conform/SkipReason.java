@@ -1,9 +1,10 @@
 package dev.ironwright.invariants.conform;
 
-import java.util.List;
-import dev.ironwright.invariants.UncheckedClaims.Cause;
-import dev.ironwright.invariants.UncheckedClaims;
 import dev.ironwright.explorer.Doubt;
+import dev.ironwright.invariants.UncheckedClaims;
+import dev.ironwright.invariants.UncheckedClaims.Cause;
+
+import java.util.List;
 import java.util.Optional;
 
 /// The reason why a claim is not checked on the whole of an execution.

@@ -1,19 +1,19 @@
 package dev.ironwright.launcher;
 
-import dev.ironwright.runtime.internal.host.HostActionRunner;
-import dev.ironwright.runtime.internal.host.ActionFailures;
-import dev.ironwright.runtime.LoopOptions;
-import dev.ironwright.runtime.Counters;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static dev.ironwright.launcher.ModelVersions.assertContains;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.ironwright.runtime.Counters;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.HostSetup;
+import dev.ironwright.runtime.LoopOptions;
+import dev.ironwright.runtime.internal.host.ActionFailures;
 import dev.ironwright.runtime.internal.host.DurableHost;
+import dev.ironwright.runtime.internal.host.HostActionRunner;
 import dev.ironwright.runtime.internal.host.Snapshots;
 import dev.ironwright.runtime.simulation.TrialRun;
 
@@ -151,7 +151,9 @@ class ServerCollectionsTest {
         if (isSupervised) {
             host.host.supervise(new ActionFailures(host, counters, _ -> {}));
         }
-        var _ = new HostActionRunner(host, code, LoopOptions.defaults(_ -> {}), counters).runUntilIdle(true);
+        var _ =
+                new HostActionRunner(host, code, LoopOptions.defaults(_ -> {}), counters)
+                        .runUntilIdle(true);
         var recovered = new DurableHost(setup);
 
         recovered.journalReplayer().changes(host.journalBuffer().takeFrame(host.sentMessageCount));
