@@ -122,7 +122,7 @@ final class EverySearch {
 
     private static void assertAgrees(String search, Report plain, Plan plan) {
         // Host sets finish a host's local steps before they check a claim, and past a
-        // counterexample those may be infinite.
+        // counterexample those may be infinite, or hang.
         boolean mayNotEnd = plan.order() == Order.HOST_SETS && !plain.exploredAll();
         Report report;
         try {
@@ -137,7 +137,7 @@ final class EverySearch {
                 && rejectsSymmetry(plan, mistake)) {
             return;
         }
-        if (mayNotEnd && report.verdict() instanceof Verdict.HoldsWithin) {
+        if (mayNotEnd && (report.verdict() instanceof Verdict.HoldsWithin || hangs(report))) {
             return;
         }
         var message = search + ": " + report.verdict();
@@ -160,6 +160,11 @@ final class EverySearch {
         if (!isReduced && plan.optimizations() != Optimizations.OFF) {
             assertEquals(plain.census().distinct(), report.census().distinct(), message);
         }
+    }
+
+    private static boolean hangs(Report report) {
+        return report.verdict() instanceof Verdict.Failed it
+                && it.mistake().kind() == Mistake.Kind.STEP_HANGS;
     }
 
     /// Some test models declare a false symmetry on purpose.

@@ -31,6 +31,10 @@ final class ProjectModels {
             Pattern.compile("(?s)\"\"\"\n(.*?)\"\"\"|```java\n(.*?)```");
     private static final Pattern DECLARATION = Pattern.compile("class (\\w+) implements Protocol<");
 
+    /// Its claims keep state on purpose, so that no two searches can agree.
+    private static final String IMPURE_MODEL =
+            "dev.ironwright.invariants.claims.CacheAuditTest$ImpureClaims";
+
     private ProjectModels() {}
 
     /// A model, which may be invalid on purpose, or only a template.
@@ -93,15 +97,16 @@ final class ProjectModels {
         for (var folder : folders) {
             urls.add(folder.toUri().toURL());
         }
-        var loader =
-                new URLClassLoader(urls.toArray(URL[]::new), ProjectModels.class.getClassLoader());
+        var loader = new SamplesFirstLoader(urls);
         for (var folder : folders) {
             for (var file : filesIn(folder, ".*\\.class")) {
                 var type = ClassFile.of().parse(file);
                 if (type.interfaces().stream()
                         .anyMatch(it -> it.asInternalName().equals(PROTOCOL))) {
                     var name = type.thisClass().asInternalName().replace('/', '.');
-                    models.add(new Candidate(name, () -> Model.of(load(name, loader))));
+                    if (!name.equals(IMPURE_MODEL)) {
+                        models.add(new Candidate(name, () -> Model.of(load(name, loader))));
+                    }
                 }
             }
         }
@@ -112,6 +117,24 @@ final class ProjectModels {
             return loader.loadClass(name);
         } catch (ClassNotFoundException e) {
             throw new AssertionError(e);
+        }
+    }
+
+    /// Loads the samples together with their tests, which use package-private types.
+    private static final class SamplesFirstLoader extends URLClassLoader {
+
+        SamplesFirstLoader(List<URL> urls) {
+            super(urls.toArray(URL[]::new), ProjectModels.class.getClassLoader());
+        }
+
+        @Override
+        protected synchronized Class<?> loadClass(String name, boolean resolve)
+                throws ClassNotFoundException {
+            if (!name.startsWith("dev.ironwright.samples.")) {
+                return super.loadClass(name, resolve);
+            }
+            var loaded = findLoadedClass(name);
+            return loaded != null ? loaded : findClass(name);
         }
     }
 
