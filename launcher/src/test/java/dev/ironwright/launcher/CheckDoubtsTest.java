@@ -254,6 +254,14 @@ class CheckDoubtsTest {
                 Run.of("check", write(constraint.formatted(1))),
                 "Few ended the search before a second step");
         assertEquals(0, Run.of("check", write(constraint.formatted(2))).exit());
+
+        var stepConstraint =
+                "record Few(Change<Sensor> s) implements StepConstraint { public boolean holds() {"
+                        + " return s.after().level < 2; } }";
+        assertInDoubt(
+                Run.of("check", write(reset + stepConstraint), "--deadlock", "off"),
+                "Few ended the search before Reset could occur");
+        assertEquals(0, Run.of("check", write(stepConstraint), "--deadlock", "off").exit());
     }
 
     @ParameterizedTest

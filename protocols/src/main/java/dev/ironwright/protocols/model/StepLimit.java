@@ -17,6 +17,9 @@ import java.util.List;
 /// @param components in declaration order
 public record StepLimit(Class<? extends StepConstraint> record, List<Seen> components) {
 
+    /// Marks the reason of a step that a constraint has excluded.
+    public static final String SKIP_PREFIX = "bounds: ";
+
     /// The part of a step that a component of a step constraint is bound to.
     sealed interface Seen {
 

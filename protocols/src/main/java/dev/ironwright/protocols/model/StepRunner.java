@@ -180,7 +180,7 @@ public final class StepRunner {
     }
 
     private static Outcome<?> skipOutcomeFor(StepConstraint constraint) {
-        return new Outcome.Skip<>("bounds: " + constraint.reason());
+        return new Outcome.Skip<>(StepLimit.SKIP_PREFIX + constraint.reason());
     }
 
     /// Returns the first step constraint that the step violates, if any.

@@ -16,6 +16,7 @@ import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.protocols.model.StepLimit;
 import dev.ironwright.reports.CheckWarnings;
 import dev.ironwright.reports.ClaimKind;
 import dev.ironwright.reports.StatelessClaims;
@@ -78,7 +79,7 @@ public final class CheckDoubts {
                         .flatMap(it ->
                                 instance.domains().stateComponentLike(it.getGenericType()).stream())
                         .findFirst()
-                        .orElse("Give it a component such as At<…> or Packet<…>, and use that.");
+                        .orElse("Let it read a component such as At<…> or Packet<…>.");
         return new Doubt(
                 Doubt.Kind.VACUOUS,
                 List.of(claim.name()),
@@ -87,7 +88,7 @@ public final class CheckDoubts {
 
     /// Returns a doubt if constraints ended a complete search before some action could occur.
     private static Optional<Doubt> prunedTooEarly(Report report) {
-        var constraints = Values.map(report.remarks().edge().leftOut(), Edge.LeftOut::constraint);
+        var constraints = pruningConstraints(report);
         if (constraints.isEmpty() || !report.exploredAll()) {
             return Optional.empty();
         }
@@ -113,6 +114,20 @@ public final class CheckDoubts {
                                         actions.isEmpty()
                                                 ? "a second step"
                                                 : TextFormat.joinWithAnd(actions))));
+    }
+
+    private static List<String> pruningConstraints(Report report) {
+        var names = Values.map(report.remarks().edge().leftOut(), Edge.LeftOut::constraint);
+        boolean hasExcludedStep =
+                report.coverage().actions().stream()
+                        .flatMap(it -> it.skipped().keySet().stream())
+                        .anyMatch(it -> it.startsWith(StepLimit.SKIP_PREFIX));
+        if (!hasExcludedStep) {
+            return names;
+        }
+        var limits = report.instance().model().limits();
+        return Values.concat(
+                List.of(limits.size() == 1 ? limits.getFirst().name() : "Step constraints"), names);
     }
 
     /// Any other verdict is inconclusive by itself.
