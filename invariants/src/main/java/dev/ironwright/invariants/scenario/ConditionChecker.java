@@ -201,7 +201,9 @@ public final class ConditionChecker {
         private void requireValue(String subject, List<TypeToken<?>> cases, ValuePattern pattern) {
             var candidates = withFormOf(pattern, cases);
             if (candidates.isEmpty()) {
-                throw mismatch("%s is never %s; use %s", subject, pattern, words.describe(cases));
+                throw mismatch(
+                        "%s cannot have the value %s; use %s",
+                        subject, pattern, words.describe(cases));
             }
             var problems =
                     candidates.stream()

@@ -141,11 +141,11 @@ class ConditionCheckerTest {
                     node0.term > node0.trem             | there is no trem
                     node0.term > node7.term             | there is no node7
                     node0.name == node1.nmae            | there is no nmae
-                    node0.term == 1.0                   | is never 1.0; use an integer
-                    node0.term == 01                    | is never 01
-                    node0.term == none                  | is never none
+                    node0.term == 1.0                   | cannot have the value 1.0; use an integer
+                    node0.term == 01                    | cannot have the value 01
+                    node0.term == none                  | cannot have the value none
                     node0.term == node1.phase           | have different types
-                    node0.term >= DONE                  | is never DONE
+                    node0.term >= DONE                  | cannot have the value DONE
                     node0.term >= "1"                   | cannot be ordered
                     node0.term has 1                    | is not a list, set or map
                     node0.load == 2                     | a number such as 1.0
@@ -153,10 +153,10 @@ class ConditionCheckerTest {
                     node0.voted != ture                 | use true or false
                     node0.voted > false                 | has no order
                     node0.phase == Phase.DONE           | use IDLE, BUSY or DONE
-                    node0.phase >= 1                    | is never 1
+                    node0.phase >= 1                    | cannot have the value 1
                     node0.chosen == Done                | use IDLE, BUSY, DONE or none
-                    node0.chosen == null                | is never null
-                    node0.chosen > none                 | is never none
+                    node0.chosen == null                | cannot have the value null
+                    node0.chosen > none                 | cannot have the value none
                     node0.votedFor == node_1            | use node0, node1 or none
                     node0.role == LEADER                | use Follower or Leader[…]
                     node0.role == Leader[nxt=1]         | there is no nxt in Leader
@@ -164,26 +164,26 @@ class ConditionCheckerTest {
                     node0.role > Follower               | has no order
                     node0.shape == Sqare                | use Circle[…] or Square[…]
                     node0.known.nxt == 1                | there is no nxt
-                    node0.known == (next=true)          | node0.known.next is never true
+                    node0.known == (next=true)          | node0.known.next cannot have the value true
                     node0.log.length == 1               | use one of [size, last]
                     node0.log[first] == 1               | only a list has indices
                     node0.log[0].term == 1              | there is no term in node0.log[0]
                     node0.log == {1}                    | use a list
-                    node0.log == [one]                  | an element of node0.log is never one
+                    node0.log == [one]                  | an element of node0.log cannot have the value one
                     node0.log > 1                       | has no order
                     node0.votes == []                   | use a set
                     node0.votes.last == node0           | there is no last
-                    node0.votes has no node7            | is never node7
+                    node0.votes has no node7            | cannot have the value node7
                     node0.seen[node7].second == 1       | its keys are printed as node0 or node1
-                    node0.seen[node1].first == 1        | is never 1
-                    node0.seen == {node1: (second=no)}  | is never no
-                    node0.seen.keys has 1               | is never 1
+                    node0.seen[node1].first == 1        | cannot have the value 1
+                    node0.seen == {node1: (second=no)}  | cannot have the value no
+                    node0.seen.keys has 1               | cannot have the value 1
                     ghost.higest.number == 1            | use one of [highest, count]
                     ghost.highest.numbr == 1            | there is no numbr
                     shared.total == 1                   | use one of [sum]
                     network has Pong                    | there is no message Pong
                     network has Leader                  | there is no message Leader
-                    network has no Ping[phase=Done]     | Ping.phase is never Done
+                    network has no Ping[phase=Done]     | Ping.phase cannot have the value Done
                     network has Ping[phas=DONE]         | there is no phas
                     network has -> node7                | there is no host node7
                     node0.term == 1 and node1.trem == 1 | there is no trem
@@ -209,7 +209,7 @@ class ConditionCheckerTest {
         var misspelled = replay(line.replace("%s", "DOEN"));
         assertFalse(misspelled.passed());
         var message = misspelled.failureMessages().getFirst();
-        assertTrue(message.contains("is never DOEN"), message);
+        assertTrue(message.contains("cannot have the value DOEN"), message);
     }
 
     private static ReplayResult replay(String line) {

@@ -154,7 +154,7 @@ class AskViewModelTest {
                     """
                     server0.lgo.size == 0     | there is no lgo
                     server7.term == 1         | there is no server7
-                    server0.term == 1 and server0.part == LEADR | is never LEADR
+                    server0.term == 1 and server0.part == LEADR | cannot have the value LEADR
                     network has RequestVot    | there is no message RequestVot
                     network has -> server7    | there is no host server7
                     term == 2                 | there is no term

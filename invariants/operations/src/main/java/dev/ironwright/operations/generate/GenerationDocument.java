@@ -382,7 +382,7 @@ final class GenerationDocument {
         if (failedProof.isPresent() && !isViolated) {
             sentences.add(
                     Sentence.caution(
-                            "Not proved: ", "the requested proof failed; see the warning."));
+                            "Not proved: ", "the requested proof failed, for the reason above."));
         }
         var summary = verification.orElseThrow().summary();
         boolean isQualified = sentences.stream().anyMatch(it -> it.severity() != Severity.GOOD);

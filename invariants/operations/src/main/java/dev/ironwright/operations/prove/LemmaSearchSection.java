@@ -121,7 +121,7 @@ public record LemmaSearchSection(ProofDocument document) {
             case FALSE_CLAIM ->
                     "No lemma suffices: the prover ignores constraints and fault budgets,"
                             + " and a claim is false in an execution without them. Look"
-                            + " for a violation at the bounds of that execution.";
+                            + " for a violation with larger bounds, or with weaker constraints.";
             case LOOP_INVARIANT ->
                     "A loop invariant disables the lemma search, so the proof has only the model's"
                             + " own lemmas. To enable the search, use a stream, or a loop that only"

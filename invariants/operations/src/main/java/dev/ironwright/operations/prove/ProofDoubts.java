@@ -36,8 +36,8 @@ public final class ProofDoubts {
                             Doubt.Kind.VACUOUS,
                             tautologies,
                             ("%s%s is a tautology: it holds in every state of any protocol. Correct"
-                                 + " the claim. To tell two hosts apart, compare their ids and not"
-                                 + " their states.")
+                                 + " the claim. If it must tell two hosts apart, compare their ids"
+                                 + " and not their states.")
                                     .formatted(
                                             tautologies.size() == 1 ? "" : "Each of ",
                                             TextFormat.joinWithAnd(tautologies))));

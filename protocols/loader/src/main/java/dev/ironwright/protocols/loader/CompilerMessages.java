@@ -17,6 +17,9 @@ record CompilerMessages(List<Diagnostic> errors, List<Diagnostic> warnings) {
     /// `java.lang.` in `java.lang.String`, which the compiler leaves out on a terminal too.
     private static final Pattern PACKAGE_PREFIX = Pattern.compile("\\b(?:[a-z]\\w*\\.)+(?=[A-Z])");
 
+    private static final Pattern OVERRIDE_OF_LOSES =
+            Pattern.compile("@Override\\s+public\\s+boolean\\s+loses\\b");
+
     private static final Pattern PRIVATE_FIELD =
             Pattern.compile("(\\p{Ll}\\w*) has private access");
     private static final Pattern MEMBER_OF_WRAPPER =
@@ -81,6 +84,14 @@ record CompilerMessages(List<Diagnostic> errors, List<Diagnostic> warnings) {
             return "\n"
                     + "  hint: To call `with` on a record R, declare it with `implements"
                     + " Copyable<R>`.";
+        }
+        if ("compiler.err.method.does.not.override.superclass".equals(error.getCode())
+                && OVERRIDE_OF_LOSES
+                        .matcher(file.text().substring(Math.toIntExact(error.getStartPosition())))
+                        .lookingAt()) {
+            return "\n"
+                    + "  hint: Timely no longer has `loses`. Delete it, and see the manual's"
+                    + " page Upgrading.";
         }
         var message = PACKAGE_PREFIX.matcher(error.getMessage(Locale.ENGLISH)).replaceAll("");
         var privateField = PRIVATE_FIELD.matcher(message);

@@ -178,4 +178,18 @@ class CompilationTest {
                                         .orElse(""))
                         .toList());
     }
+
+    @Test
+    void overrideOfTheRemovedMethodLosesGetsAHint() {
+        var text =
+                "class One implements Cloneable { @Override public boolean loses(Object it) {"
+                        + " return true; } }";
+        var files = List.of(new SourceFile("One.java", text));
+
+        var errors =
+                assertThrows(LoadException.class, () -> Compilation.compile(files, List.of()))
+                        .diagnostics();
+
+        assertTrue(errors.getFirst().render().contains("hint: Timely no longer has `loses`"));
+    }
 }
